@@ -21,7 +21,7 @@ class GovernanceConfig(AppConfig):
         from governance.meetings.packs.signal_handlers import update_packs
         from governance.plan.actions.strategy import copy_links
         from governance.plan.rounds import signal_handlers as owner_links
-        from governance.redaction.read_guard import refuse_unredacted_read
+        from governance.privacy.redaction.read_guard import refuse_unredacted_read
         from governance.signals import edition_copied, priority_copied
         from signpost import reserved_urls
         from signpost.database.reads import pre_read

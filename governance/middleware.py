@@ -14,9 +14,9 @@ from wagtail.admin.auth import permission_denied
 from wagtail.documents import get_document_model
 from wagtail.images import get_image_model
 
-from governance.models.redaction.reader import as_officer, as_the_public
-from governance.redaction import permissions as redaction_permissions
-from governance.redaction.permissions import OfficerRedactor
+from governance.privacy.hiding.reader import as_officer, as_the_public
+from governance.privacy.redaction import permissions as redaction_permissions
+from governance.privacy.redaction.permissions import OfficerRedactor
 from governance.ui.public.slugs import GoneError
 from signpost.blocks.choosers import is_private_file
 

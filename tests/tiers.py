@@ -96,7 +96,7 @@ EVERYDAY = (
     "tests/governance/decisions/public/test_decision_page.py",
     "tests/governance/decisions/public/test_embargo.py",
     "tests/governance/ui/public/test_small_counts.py",
-    "tests/governance/redaction/test_actions.py",
+    "tests/governance/privacy/redaction/test_actions.py",
     "tests/governance/reports/test_outlines.py",
     "tests/governance/plan/risks/test_register.py",
     "tests/governance/plan/rounds/test_rounds.py",

@@ -10,7 +10,7 @@ from cms.find.text import strip_markup
 from governance.core.ledger import visibility
 from governance.documents.approval_status import BEGUN, get_public_access_by_edition
 from governance.models import Condition, Decision, Edition, Pin, TextCorrection
-from governance.redaction.permissions import can_read_draft
+from governance.privacy.redaction.permissions import can_read_draft
 from governance.rules.exempt_information import is_private_decision
 from governance.ui.record_urls import get_detail_url
 

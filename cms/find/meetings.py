@@ -15,9 +15,9 @@ from governance.meetings import papers
 from governance.meetings.minutes import minutes_text
 from governance.models import AgendaItem, KeptFile, Meeting, Minutes, Paper
 from governance.models.meeting_fields import MINUTED_FIELDS
-from governance.models.redaction.reader import Redactor, as_the_public, unredacted
-from governance.redaction import report_files
-from governance.redaction.permissions import can_open_files
+from governance.privacy.hiding.reader import Redactor, as_the_public, unredacted
+from governance.privacy.redaction import report_files
+from governance.privacy.redaction.permissions import can_open_files
 from governance.rules import exempt_information
 from governance.states import HAS_MET, ItemState, MeetingState
 from governance.ui.record_urls import get_item_url

@@ -14,7 +14,7 @@ from cms.find.query import Query
 from cms.find.text import strip_markup
 from governance.documents.pages import GovernedPage
 from governance.documents.permissions import PagePolicy
-from governance.redaction.permissions import redactor_for
+from governance.privacy.redaction.permissions import redactor_for
 from localoffer.models import GlossaryEntry
 from signpost.blocks.live import LiveBlock
 from signpost.caching.lookups import cache_until_changed

@@ -14,7 +14,7 @@ from wagtail.rich_text.rewriters import extract_attrs
 
 from cms.models import FooterSettings
 from governance.documents.pages import GovernedPage
-from governance.redaction.permissions import restricted_pages
+from governance.privacy.redaction.permissions import restricted_pages
 from localoffer.listings.link_checker import links_in_blocks
 from localoffer.models import SharedContact
 from signpost.blocks.link_targets import split_own_url

@@ -10,8 +10,8 @@ from wagtail.admin.panels import FieldPanel
 from governance.documents.pages import GovernedPage
 from governance.evidence import snapshot as sef_snapshot
 from governance.models import Document, Judgement, Pin
-from governance.models.redaction.reader import unredacted
 from governance.plan import snapshot
+from governance.privacy.hiding.reader import unredacted
 from signpost.blocks import ContentField
 from signpost.blocks.panels import WordImportPanel
 

@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator
 from datetime import date
 
 from cms.models import WeeklyEmailPreference
-from governance.models.redaction.matching import normalize_text
+from governance.privacy.hiding.matching import normalize_text
 from governance.privacy.subject_access import SearchMatch
 from signpost.dates import format_date
 

@@ -41,10 +41,10 @@ from governance.models import (
     Workshop,
 )
 from governance.models.decisions.decision import DecisionQuerySet
-from governance.models.redaction.reader import stored_value
 from governance.plan import target_checks
 from governance.plan.exports import dropped_actions
-from governance.redaction import report_files
+from governance.privacy.hiding.reader import stored_value
+from governance.privacy.redaction import report_files
 from governance.rules import exempt_information
 from governance.states import ConditionState, Outcome
 from signpost.comparison.outline import tabulate_changes

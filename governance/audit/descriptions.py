@@ -28,8 +28,8 @@ from governance.models import (
     SubmittedUpdate,
     Withholding,
 )
-from governance.models.redaction.columns import ERASED
-from governance.models.redaction.reader import public_redactor, redaction_notice, unredacted
+from governance.privacy.hiding.columns import ERASED
+from governance.privacy.hiding.reader import public_redactor, redaction_notice, unredacted
 
 
 def sentences(found: Iterable[LedgerEntry]) -> list[Line]:

@@ -7,8 +7,8 @@ from datetime import date
 from django.db.models import Q, QuerySet
 
 from governance.models import Edition, FeedbackTheme
-from governance.models.redaction.columns import ERASED
 from governance.plan import selectors as plan_selectors
+from governance.privacy.hiding.columns import ERASED
 
 
 @dataclass(frozen=True, slots=True)

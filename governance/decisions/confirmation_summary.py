@@ -15,8 +15,8 @@ from governance.documents import approval_status
 from governance.lib.dates import format_moment
 from governance.models import Basis, Condition, Decision, Passage
 from governance.models.decisions.decision import OUTSIDE_A_MEETING
-from governance.models.redaction.reader import public_redactor, unredacted
-from governance.models.redaction.related_rows import repeat_scopes
+from governance.privacy.hiding.reader import public_redactor, unredacted
+from governance.privacy.hiding.related_rows import repeat_scopes
 from governance.rules import attendance, exempt_information, voting
 from governance.states import GRANTING, ConditionState, EditionState, Outcome
 from signpost.dates import format_date

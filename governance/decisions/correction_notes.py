@@ -11,7 +11,7 @@ from governance.decisions import follow_up
 from governance.meetings import details
 from governance.models import DateCorrection, Decision, Meeting, MeetingAction
 from governance.models.meeting_fields import MINUTED_FIELDS
-from governance.models.redaction.reader import unredacted
+from governance.privacy.hiding.reader import unredacted
 from governance.rules import exempt_information, voting
 from signpost.dates import format_date_time
 

@@ -17,8 +17,8 @@ from governance.documents import selectors as document_selectors
 from governance.evidence import snapshot as sef_snapshot
 from governance.meetings.exports import formatting
 from governance.models import CLOSED, Edition, Pin, Submission
-from governance.models.redaction.reader import stored_value
-from governance.redaction import permissions as redaction_permissions
+from governance.privacy.hiding.reader import stored_value
+from governance.privacy.redaction import permissions as redaction_permissions
 from governance.states import EditionState
 from signpost.dates import format_date
 from signpost.exports.outline import CONTROL_ATTRIBUTE, GENERATED, Outline

@@ -29,8 +29,8 @@ from governance.documents.drafting.permissions import writes_for_lead
 from governance.documents.drafting.selectors import is_open_to_editors
 from governance.documents.permissions import GovernedPagePermissions
 from governance.models import Edition, Pin
-from governance.models.redaction import columns, reader
-from governance.redaction import permissions as redaction_permissions
+from governance.privacy.hiding import columns, reader
+from governance.privacy.redaction import permissions as redaction_permissions
 from governance.states import CORRECTABLE, EditionState
 from signpost.errors import ErrorDetail
 from signpost.forms.pages import PageForm

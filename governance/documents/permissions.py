@@ -9,7 +9,7 @@ from wagtail.permission_policies.pages import PagePermissionPolicy
 
 from governance.documents import approval_status
 from governance.models import Edition
-from governance.redaction import permissions as redaction_permissions
+from governance.privacy.redaction import permissions as redaction_permissions
 from signpost.pages.permissions import BasePagePermissions
 
 

@@ -26,7 +26,7 @@ from governance.indicators.periods import START_MONTHS, Period, list_periods
 from governance.indicators.publication import list_revisions, set_import_dates, validate_release_date
 from governance.indicators.values import LOCAL_RELEASE, add_label, format_reading, is_small_count, validate_value
 from governance.models import Indicator, Person, Reading
-from governance.redaction.actions import send_changed_signals
+from governance.privacy.redaction.actions import send_changed_signals
 from signpost.errors import ErrorDetail
 
 DFE = "Department for Education"

@@ -10,7 +10,7 @@ from wagtail import blocks
 
 from governance.indicators import charts, selectors
 from governance.models import Indicator
-from governance.models.redaction.reader import as_the_public
+from governance.privacy.hiding.reader import as_the_public
 from signpost.blocks import LiveBlock
 
 

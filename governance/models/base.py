@@ -9,7 +9,7 @@ from typing import Any, NoReturn, Self
 
 from django.db import models
 
-from governance.models.redaction import reader
+from governance.privacy.hiding import reader
 
 
 class UngovernedWriteError(TypeError):

@@ -12,7 +12,7 @@ from django.db import models
 from django.db.models import F, Q
 
 from governance.models.base import GovernedQuerySet, Ledgered
-from governance.models.redaction.columns import ERASED
+from governance.privacy.hiding.columns import ERASED
 from signpost.database.history import History
 from signpost.dates import format_date
 

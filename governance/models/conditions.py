@@ -10,8 +10,8 @@ from governance.models.bodies import Person
 from governance.models.decisions.decision import Decision
 from governance.models.files import KeptFile
 from governance.models.meetings import Meeting
-from governance.models.redaction.matching import normalize_text
 from governance.models.snapshots import Pin
+from governance.privacy.hiding.matching import normalize_text
 from governance.states import CallInState, ConditionState
 from signpost.database.history import History
 

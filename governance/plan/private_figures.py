@@ -9,7 +9,7 @@ from django.utils import timezone
 from governance.models import Indicator, Measure, PlanYear
 from governance.models.delivery.indicators import IndicatorQuerySet
 from governance.plan.selectors import current_year, plans_in_force
-from governance.redaction.permissions import redactor_for
+from governance.privacy.redaction.permissions import redactor_for
 
 
 def list_board_indicators(board_ids: Collection[int], main_plan: PlanYear | None) -> IndicatorQuerySet:

@@ -12,7 +12,7 @@ from governance.core.ledger.serializers import subject_of
 from governance.documents.extracts import find_extracts
 from governance.documents.selectors import load_overviews
 from governance.models import Document, Priority
-from governance.models.redaction.reader import as_the_public
+from governance.privacy.hiding.reader import as_the_public
 
 
 @dataclass(frozen=True, slots=True)

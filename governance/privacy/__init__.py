@@ -1,1 +1,1 @@
-"""Subject access, rectification, erasure and retention."""
+"""Redaction, subject access, rectification, erasure, retention and legal holds."""

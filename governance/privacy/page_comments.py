@@ -12,7 +12,7 @@ from typing import Any
 from django.db.models import QuerySet
 from wagtail.models import COMMENTS_RELATION_NAME, Comment, CommentReply, PageLogEntry, Revision
 
-from governance.models.redaction.columns import ERASED
+from governance.privacy.hiding.columns import ERASED
 
 
 @dataclass(frozen=True, slots=True)

@@ -14,7 +14,7 @@ from django.db.models import CharField, TextField
 from wagtail.fields import StreamField
 from wagtail.models import Page, Revision
 
-from governance.models.redaction.matching import split_paragraphs
+from governance.privacy.hiding.matching import split_paragraphs
 
 # Fields and block keys that Wagtail generates.
 _GENERATED = ("path", "url_path", "slug", "id", "type")

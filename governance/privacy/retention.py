@@ -29,7 +29,7 @@ from governance.models import (
     RetentionRule,
 )
 from governance.models.documents import Edition
-from governance.privacy import erasure_blockers
+from governance.privacy.erasure import blockers as erasure_blockers
 from governance.states import EditionState
 from signpost.caching.lookups import cache_until_changed
 from signpost.dates import format_date, months_after

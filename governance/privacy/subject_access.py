@@ -36,11 +36,12 @@ from governance.models import (
     Reviewer,
     SubmittedUpdate,
 )
-from governance.models.redaction.columns import ERASED, text_columns
-from governance.models.redaction.kinds import KINDS
-from governance.models.redaction.matching import normalize_text, searchable_text
-from governance.models.redaction.related_rows import by_kind
-from governance.privacy import erasure_repeats, page_comments, page_text
+from governance.privacy import page_comments, page_text
+from governance.privacy.erasure import repeats as erasure_repeats
+from governance.privacy.hiding.columns import ERASED, text_columns
+from governance.privacy.hiding.kinds import KINDS
+from governance.privacy.hiding.matching import normalize_text, searchable_text
+from governance.privacy.hiding.related_rows import by_kind
 
 # Other apps add their matches. Each hook takes the normalised names and the (first, last) days of the period.
 SEARCH_HOOK = "find_subject_access_matches"

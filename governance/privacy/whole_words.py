@@ -2,7 +2,7 @@
 
 import re
 
-from governance.models.redaction.columns import ERASED
+from governance.privacy.hiding.columns import ERASED
 
 # In stored JSON, the letter of an escaped line break does not belong to the next word.
 _ENDS_IN_ESCAPE = re.compile(r"\\[nrt]\Z")

@@ -4,8 +4,8 @@ from dataclasses import replace
 from datetime import date
 
 from governance.models import Access, AgendaItem, BoardReport, Body
-from governance.models.redaction.reader import as_the_public, redacted
 from governance.plan.scorecard import Scorecard
+from governance.privacy.hiding.reader import as_the_public, redacted
 from governance.reports import scorecard
 from governance.reports.selectors import Scope, get_scope
 from governance.rules import exempt_information

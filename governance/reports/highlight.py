@@ -4,10 +4,10 @@ from collections.abc import Iterator, Sequence
 from datetime import date
 
 from governance.models import BoardReport, PlanYear, ReportingRound
-from governance.models.redaction.reader import as_the_public, redacted
 from governance.plan import measures
 from governance.plan import selectors as plan_selectors
 from governance.plan.progress import STATUS_LABELS, PriorityProgress
+from governance.privacy.hiding.reader import as_the_public, redacted
 from governance.reports import annex, attention, plan_sections, scorecard, sections, selectors, status_changes
 from governance.reports.round_status import RoundStatus, is_concern
 from governance.reports.selectors import Scope, get_scope

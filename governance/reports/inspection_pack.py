@@ -16,8 +16,8 @@ from governance.core.ledger.actors import Actor, Command
 from governance.core.ledger.serializers import subject_of
 from governance.documents.selectors import DocumentOverview
 from governance.models import Decision, LedgerEntry
-from governance.models.redaction.reader import as_the_public
-from governance.redaction import report_files
+from governance.privacy.hiding.reader import as_the_public
+from governance.privacy.redaction import report_files
 from governance.reports import actions, pack_contents, pack_index
 from governance.reports.pack_contents import Item
 from governance.rules import exempt_information

@@ -13,9 +13,9 @@ from governance.documents.pages import GovernedPage
 from governance.meetings.packs.content import get_extension, list_files
 from governance.meetings.packs.file_warnings import check_stored_file
 from governance.models import CLOSED, AgendaItem, Edition, KeptFile, Paper, Pin, PinnedFile
-from governance.models.redaction.reader import current_officer
-from governance.redaction.actions import on_other_agendas
-from governance.redaction.permissions import can_open_files, can_read_draft
+from governance.privacy.hiding.reader import current_officer
+from governance.privacy.redaction.actions import on_other_agendas
+from governance.privacy.redaction.permissions import can_open_files, can_read_draft
 from signpost.hidden_content.check import Finding, check_file
 from signpost.hidden_content.forms import HiddenContentMixin
 

@@ -7,9 +7,9 @@ from django.test.utils import CaptureQueriesContext
 from governance.decisions.actions import confirm
 from governance.decisions.public import decision_list
 from governance.models import Decision, Post, Withholding
-from governance.models.redaction.reader import as_officer
-from governance.redaction import actions as redaction_actions
-from governance.redaction.permissions import OfficerRedactor
+from governance.privacy.hiding.reader import as_officer
+from governance.privacy.redaction import actions as redaction_actions
+from governance.privacy.redaction.permissions import OfficerRedactor
 from governance.ui.public.cache import cache_as_public
 from tests.factories import governance as making
 

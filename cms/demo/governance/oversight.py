@@ -18,7 +18,7 @@ from governance.models import (
     Withholding,
 )
 from governance.privacy.actions import erase, rectify
-from governance.redaction import actions as redaction_actions
+from governance.privacy.redaction import actions as redaction_actions
 from governance.scrutiny.actions import recommendations
 from governance.states import MeetingState
 

@@ -21,7 +21,7 @@ from cms.integrations.personal_data.writing import write_changes
 from governance.exceptions import raise_if_errors
 from governance.models import Person
 from governance.privacy.actions.erase import validate_officer
-from governance.privacy.stored_text import clean_up_after_commit
+from governance.privacy.erasure.stored_text import clean_up_after_commit
 from localoffer.feedback.actions import submit
 from localoffer.imports.actions.consent import record_consent_changes
 from localoffer.models import Comment, Contact, Patch, PatchRow, Phone, RowState, Service, ServiceSlug

@@ -20,7 +20,7 @@ from cms.integrations.personal_data.places import Places, get_noun
 from cms.integrations.personal_data.registry import OLD_PAGE_COPY, Cell, find_cells, read_blocks
 from cms.integrations.personal_data.rules import Action
 from cms.models import OldFile, OldPage
-from governance.models.redaction.matching import split_paragraphs
+from governance.privacy.hiding.matching import split_paragraphs
 from localoffer.models import Location, Organization, PlanRow, Service
 
 _CONTEXT_WORDS = 10

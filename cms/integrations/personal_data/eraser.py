@@ -9,8 +9,8 @@ from django.utils.text import capfirst, slugify
 
 from cms.integrations.personal_data.contacts import KEY_PREFIX, ContactVersion, find_own_details, identify
 from cms.integrations.personal_data.registry import squash
-from governance.models.redaction.columns import ERASED
-from governance.models.redaction.matching import TextMatcher, has_letters, normalize_text, redact_json
+from governance.privacy.hiding.columns import ERASED
+from governance.privacy.hiding.matching import TextMatcher, has_letters, normalize_text, redact_json
 from localoffer.lib.contacts import strip_titles
 from localoffer.models import (
     Contact,

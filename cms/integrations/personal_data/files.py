@@ -21,7 +21,7 @@ from cms.models import FileText, SiteImport
 from cms.site_import import stored_copies
 from governance.core.files.text import read_file_text
 from governance.core.ledger.serializers import subject_of
-from governance.models.redaction.matching import normalize_text
+from governance.privacy.hiding.matching import normalize_text
 from governance.privacy.subject_access import SearchMatch
 from governance.ui.record_urls import get_record_url
 from localoffer.models import ImportPlan

@@ -21,8 +21,8 @@ from wagtail.models import ModelLogEntry, Page, PageLogEntry, Revision
 
 from cms.integrations.personal_data.rules import DEFAULT, RULES, Action, Rule
 from cms.models.site_import import OldPage, decompress_html
-from governance.models.redaction.matching import searchable_text
-from governance.models.redaction.reader import unredacted
+from governance.privacy.hiding.matching import searchable_text
+from governance.privacy.hiding.reader import unredacted
 from governance.privacy.subject_access import iter_strings
 
 _TEXT_FIELDS = (models.CharField, models.TextField, models.JSONField, StreamField, models.FileField)

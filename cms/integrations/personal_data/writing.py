@@ -21,7 +21,7 @@ from wagtail.search.index import Indexed, insert_or_update_object
 from cms.integrations.personal_data.changes import Change
 from cms.integrations.personal_data.registry import OLD_PAGE_COPY
 from cms.integrations.personal_data.rules import Action
-from governance.privacy.stored_text import clean_up_after_commit
+from governance.privacy.erasure.stored_text import clean_up_after_commit
 from localoffer.models import GuidePage
 from localoffer.privacy.masking import must_be_whole
 from localoffer.search.documents import GUIDE

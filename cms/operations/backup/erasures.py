@@ -7,7 +7,7 @@ from wagtail.log_actions import LogActionRegistry, log
 from wagtail.models import ModelLogEntry, PageLogEntry, Site
 
 from governance.models import LedgerEntry
-from governance.redaction.removals import REMOVALS
+from governance.privacy.redaction.removals import REMOVALS
 
 BACKED_UP_ACTION = "signpost.backup.after_erasure"
 # An erasure that needs only one officer is in Wagtail's logs, under an action such as "cms.erase_name".

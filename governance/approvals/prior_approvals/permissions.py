@@ -5,7 +5,7 @@ from django.utils import timezone
 
 from governance.core import permissions
 from governance.models import Appointment, Body, Person, Post, PriorApproval
-from governance.redaction.permissions import can_open_files
+from governance.privacy.redaction.permissions import can_open_files
 from signpost.errors import ErrorDetail
 
 

@@ -8,7 +8,7 @@ from governance.core.files.text import read_file_text
 from governance.core.ledger import chain
 from governance.documents.approval_status import BEGUN
 from governance.models import Body, Document, Edition, KeptFile, PriorApproval
-from governance.redaction import report_files
+from governance.privacy.redaction import report_files
 
 
 def find_accepted(edition: Edition | None) -> PriorApproval | None:

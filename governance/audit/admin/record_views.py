@@ -35,11 +35,11 @@ from governance.models import (
     Withholding,
 )
 from governance.models.base import Ledgered
-from governance.models.redaction.columns import PUBLIC_TEXT_COLUMNS
-from governance.models.redaction.reader import redacted
-from governance.privacy import erasure_blockers
-from governance.redaction import permissions as redaction_permissions
-from governance.redaction.private_answers import can_read_private
+from governance.privacy.erasure import blockers as erasure_blockers
+from governance.privacy.hiding.columns import PUBLIC_TEXT_COLUMNS
+from governance.privacy.hiding.reader import redacted
+from governance.privacy.redaction import permissions as redaction_permissions
+from governance.privacy.redaction.private_answers import can_read_private
 from governance.ui.base import get_current_person, is_information_officer, read_only_view, render_admin
 from governance.ui.buttons import registry as action_registry
 from governance.ui.record_urls import get_record_url

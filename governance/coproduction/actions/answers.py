@@ -16,7 +16,7 @@ from governance.core.ledger.actors import Actor, System
 from governance.core.permissions import validate_document_lead
 from governance.exceptions import raise_if_errors
 from governance.models import ConsultationComment, Edition, Engagement, FeedbackTheme, Person, PlanAction, Workshop
-from governance.redaction.private_answers import SUMMARY_WITHDRAWN
+from governance.privacy.redaction.private_answers import SUMMARY_WITHDRAWN
 from signpost.errors import ErrorDetail
 
 Status = ConsultationComment.Status

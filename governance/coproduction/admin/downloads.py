@@ -11,7 +11,7 @@ from governance.coproduction.comments import Comment, Source
 from governance.documents.admin.views import get_edition
 from governance.meetings.exports import formatting
 from governance.models import Edition, FeedbackTheme
-from governance.redaction.permissions import can_read_draft
+from governance.privacy.redaction.permissions import can_read_draft
 from governance.ui.base import read_only_view
 from signpost.dates import format_date
 from signpost.exports.outline import Outline, Paragraph, Part, Table

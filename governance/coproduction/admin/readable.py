@@ -7,8 +7,8 @@ from django.http import HttpRequest
 
 from governance.coproduction.comments import Comment, Source, list_comments
 from governance.models import Edition
-from governance.redaction.permissions import can_read_draft, private_pages
-from governance.redaction.private_answers import can_read_private
+from governance.privacy.redaction.permissions import can_read_draft, private_pages
+from governance.privacy.redaction.private_answers import can_read_private
 
 
 def get_editions(request: HttpRequest) -> QuerySet[Edition]:

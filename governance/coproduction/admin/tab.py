@@ -20,7 +20,7 @@ from governance.coproduction.consultations.selectors import list_comment_answers
 from governance.core.permissions import validate_document_lead
 from governance.documents.admin.page.facts import EditionFacts
 from governance.models import ConsultationComment, FeedbackTheme
-from governance.redaction.private_answers import can_read_private
+from governance.privacy.redaction.private_answers import can_read_private
 from governance.ui.base import get_blocking_errors
 
 

@@ -25,7 +25,7 @@ from governance.models import (
     Person,
     StakeholderGroup,
 )
-from governance.redaction.private_answers import can_read_private
+from governance.privacy.redaction.private_answers import can_read_private
 from governance.ui.action_view import GovernanceActionView
 from governance.ui.base import read_only_view
 from governance.ui.ledger_views import LedgerViewSet, ViewSetActionView

@@ -5,11 +5,11 @@ from django.db.models import Q, QuerySet
 from governance.coproduction.consultations.removed_content import find_removed_content
 from governance.documents.actions import snapshots
 from governance.models import CLOSED, Consultation, Edition, Pin, Reviewer
-from governance.models.redaction.columns import ERASED
-from governance.models.redaction.hidden import withheld_parts
-from governance.models.redaction.reader import as_the_public
-from governance.models.redaction.related_rows import by_kind
-from governance.redaction.permissions import restricted_pages
+from governance.privacy.hiding.columns import ERASED
+from governance.privacy.hiding.hidden import withheld_parts
+from governance.privacy.hiding.reader import as_the_public
+from governance.privacy.hiding.related_rows import by_kind
+from governance.privacy.redaction.permissions import restricted_pages
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 

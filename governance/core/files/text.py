@@ -2,7 +2,7 @@
 
 from governance.core.files import storage
 from governance.models import KeptFile
-from governance.models.redaction.reader import stored_value
+from governance.privacy.hiding.reader import stored_value
 from signpost.hidden_content.visible_text import read_visible_text
 
 

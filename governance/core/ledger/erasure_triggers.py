@@ -18,7 +18,7 @@ from django.db import connection
 
 from governance.core.ledger import registry
 from governance.models import Erasure, LedgerEntry, Pin
-from governance.models.redaction.columns import ERASED, text_columns
+from governance.privacy.hiding.columns import ERASED, text_columns
 
 # The triggers read the row and the text being erased from these.
 POSTGRESQL_SUBJECT = "governance.erasing"

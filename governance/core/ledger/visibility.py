@@ -35,12 +35,12 @@ from governance.models import (
     Withholding,
 )
 from governance.models.decisions.decision import CONCERNS_PREFIXES, kept_private
-from governance.models.redaction import stored_counts
-from governance.models.redaction.hidden import Hidden, withheld, withheld_parts
-from governance.models.redaction.kinds import KINDS, Kind
-from governance.models.redaction.reader import unredacted
-from governance.models.redaction.related_rows import by_kind
 from governance.models.submissions import CLOSED, Access
+from governance.privacy.hiding import stored_counts
+from governance.privacy.hiding.hidden import Hidden, withheld, withheld_parts
+from governance.privacy.hiding.kinds import KINDS, Kind
+from governance.privacy.hiding.reader import unredacted
+from governance.privacy.hiding.related_rows import by_kind
 from governance.states import EditionState
 from signpost.caching.lookups import cache_until_changed
 

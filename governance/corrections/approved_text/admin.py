@@ -13,7 +13,7 @@ from governance.corrections.approved_text import actions, permissions, preview, 
 from governance.documents import draft_diff, text_diff
 from governance.documents.admin.views import get_edition, get_edition_crumbs
 from governance.models import Edition, Person, Pin, TextCorrection
-from governance.redaction.permissions import can_read_draft
+from governance.privacy.redaction.permissions import can_read_draft
 from governance.ui.action_view import GovernanceActionView
 from governance.ui.base import action_view, get_blocking_errors, run_action
 from governance.ui.base_forms import BaseActionForm, correction_reason_field

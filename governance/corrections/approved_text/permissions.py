@@ -6,7 +6,7 @@ from wagtail.models import Revision
 
 from governance.core import permissions
 from governance.models import Appointment, Judgement, Person, Pin, Post
-from governance.redaction.permissions import can_read_draft
+from governance.privacy.redaction.permissions import can_read_draft
 from signpost.errors import ErrorDetail
 
 _JUDGEMENT_EDITS = ("judgement.created", "judgement.changed")

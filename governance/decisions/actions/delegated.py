@@ -30,7 +30,7 @@ from governance.models import (
     WorkItem,
 )
 from governance.models.decisions.decision import OUTSIDE_A_MEETING
-from governance.redaction import actions as redaction_actions
+from governance.privacy.redaction import actions as redaction_actions
 from governance.rules import (
     approval_routes,
     exempt_information,

@@ -27,7 +27,7 @@ from governance.models import (
     Submission,
 )
 from governance.models.decisions.decision import OUTSIDE_A_MEETING, LaterStatus
-from governance.redaction.permissions import redactor_for
+from governance.privacy.redaction.permissions import redactor_for
 from governance.rules import effective_dates, resolutions
 from governance.states import GRANTING, Outcome, SubmissionState
 from governance.ui.base import get_current_person

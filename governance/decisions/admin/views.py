@@ -15,7 +15,7 @@ from governance.decisions.admin.correction_urls import offer_correction
 from governance.decisions.forms import Entry, SignOffForm
 from governance.documents import approval_status
 from governance.models import Condition, Decision, Person
-from governance.redaction.permissions import redactor_for
+from governance.privacy.redaction.permissions import redactor_for
 from governance.ui.base import (
     AvailableAction,
     form_view,

@@ -21,7 +21,7 @@ from governance.documents.drafting.actions import get_index_page
 from governance.documents.drafting.permissions import get_led_bodies, get_readable_documents, is_editor, writes_for_lead
 from governance.documents.drafting.selectors import get_leads, is_open_to_editors
 from governance.models import Document, Edition, PriorApproval
-from governance.redaction import permissions as redaction_permissions
+from governance.privacy.redaction import permissions as redaction_permissions
 from governance.states import CORRECTABLE, EditionState
 from governance.ui.base import get_current_person, read_only_view, render_admin
 from governance.ui.buttons import registry as action_registry

@@ -8,7 +8,7 @@ from wagtail.models import Page
 
 from governance.core.permissions import PERMISSION
 from governance.models import Appointment, Body, Document, Edition, Post
-from governance.redaction.permissions import redactor_for
+from governance.privacy.redaction.permissions import redactor_for
 
 
 def get_led_bodies(user: Any = None) -> QuerySet[Body]:

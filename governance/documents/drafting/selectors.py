@@ -16,7 +16,7 @@ from governance.core.ledger.serializers import subject_of
 from governance.documents import amendments
 from governance.documents.drafting.permissions import get_led_bodies, writes_for_lead
 from governance.models import Edition, LedgerEntry, Person, Post
-from governance.redaction.permissions import can_read_draft
+from governance.privacy.redaction.permissions import can_read_draft
 from governance.states import EditionState
 from signpost.caching.lookups import cache_until_changed
 

@@ -23,7 +23,7 @@ from governance.evidence import changes as evidence_changes
 from governance.evidence import selectors as evidence_selectors
 from governance.models import Document, Edition, KeptFile, PinnedFile
 from governance.plan.public.links import list_edition_plans, load_delivery
-from governance.redaction import report_files
+from governance.privacy.redaction import report_files
 from governance.states import EditionState
 from governance.ui.public.slugs import get_by_slug
 from signpost.exports.formats import available_formats

@@ -33,8 +33,8 @@ from governance.models import (
     Pin,
     Submission,
 )
-from governance.models.redaction.reader import is_file_withheld
-from governance.redaction import actions as redaction_actions
+from governance.privacy.hiding.reader import is_file_withheld
+from governance.privacy.redaction import actions as redaction_actions
 from governance.rules import agenda, exempt_information
 from governance.signals import record_changed
 from governance.states import HAS_MET, OUTCOMES_WITHOUT_QUORUM, TO_COME, MeetingState, SubmissionState

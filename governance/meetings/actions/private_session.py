@@ -26,8 +26,8 @@ from governance.models import (
     Submission,
 )
 from governance.models.decisions.decision import kept_private, taken_in_private
-from governance.models.redaction.related_rows import dependent_decisions
-from governance.redaction import actions as redaction_actions
+from governance.privacy.hiding.related_rows import dependent_decisions
+from governance.privacy.redaction import actions as redaction_actions
 from governance.rules import agenda, exempt_information
 from governance.signals import record_changed
 from governance.states import HAS_MET, MeetingState, SubmissionState

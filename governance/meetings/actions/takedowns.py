@@ -10,8 +10,8 @@ from governance.exceptions import raise_if_errors, validate_reason
 from governance.meetings import papers
 from governance.meetings.paper_copies import describe_copies
 from governance.models import Paper, Person, Withholding
-from governance.models.redaction.paper_files import FILE_PART
-from governance.redaction import actions as redaction_actions
+from governance.privacy.hiding.paper_files import FILE_PART
+from governance.privacy.redaction import actions as redaction_actions
 from signpost.errors import ErrorDetail
 
 

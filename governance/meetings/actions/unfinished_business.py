@@ -18,7 +18,7 @@ from governance.models import (
     Meeting,
     Person,
 )
-from governance.redaction import actions as redaction_actions
+from governance.privacy.redaction import actions as redaction_actions
 from governance.states import (
     CALLED_OFF,
     MeetingState,

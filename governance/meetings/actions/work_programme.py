@@ -16,7 +16,7 @@ from governance.meetings import work_programme
 from governance.meetings.actions import agenda as agenda_actions
 from governance.meetings.actions import papers, schedule
 from governance.models import AgendaItem, Body, Meeting, Person, WorkItem
-from governance.redaction import actions as redaction_actions
+from governance.privacy.redaction import actions as redaction_actions
 from governance.rules import agenda, double_submit, exempt_information
 from governance.states import Outcome
 from signpost.errors import ErrorDetail

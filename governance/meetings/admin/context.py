@@ -43,7 +43,7 @@ from governance.models import (
     Submission,
 )
 from governance.overview.next_steps.meeting_step import MeetingStep
-from governance.redaction import permissions as redaction_permissions
+from governance.privacy.redaction import permissions as redaction_permissions
 from governance.rules import attendance as attendance_rules
 from governance.rules import quorum
 from governance.states import HAS_MET, TO_COME, ItemState, SubmissionState

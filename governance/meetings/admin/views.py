@@ -30,7 +30,7 @@ from governance.models import AgendaItem, Body, Meeting, Paper, Person, Submissi
 from governance.models.meeting_fields import DETAIL_FIELDS
 from governance.overview.next_steps import meetings as meeting_steps
 from governance.overview.next_steps.meeting_step import MeetingStep
-from governance.redaction import permissions as redaction_permissions
+from governance.privacy.redaction import permissions as redaction_permissions
 from governance.ui.action_view import GovernanceActionView
 from governance.ui.base import action_view, get_current_person, read_only_view, render_admin, run_action
 from governance.ui.meeting_steps import Step

@@ -7,8 +7,8 @@ from datetime import date
 from django.template.defaultfilters import pluralize
 
 from governance.models import Appointment, Attendance, Interest, Meeting, Membership, Post
-from governance.models.redaction.columns import ERASED
 from governance.privacy import retention
+from governance.privacy.hiding.columns import ERASED
 from governance.rules import attendance as attendance_rules
 from governance.rules import exempt_information, quorum
 from signpost.caching.lookups import cache_until_changed

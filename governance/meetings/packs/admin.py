@@ -19,7 +19,7 @@ from governance.meetings.packs.file_warnings import get_warning
 from governance.meetings.packs.public import serve_volume
 from governance.meetings.volumes import Volume, list_volumes
 from governance.models import Meeting
-from governance.redaction.permissions import can_open_files
+from governance.privacy.redaction.permissions import can_open_files
 from governance.ui.base import View, can_view_governance, render_admin
 
 

@@ -19,8 +19,8 @@ from governance.meetings.exports import agenda, formatting, verification
 from governance.meetings.minutes.exports import minutes
 from governance.meetings.volumes import MAIN, Volume, list_volumes
 from governance.models import CLOSED, KeptFile, Meeting, Paper, PinnedFile
-from governance.models.redaction.reader import as_the_public, stored_value, unredacted
-from governance.redaction import report_files
+from governance.privacy.hiding.reader import as_the_public, stored_value, unredacted
+from governance.privacy.redaction import report_files
 from governance.rules import exempt_information
 from signpost.exports.letterhead import Letterhead, get_letterhead
 from signpost.exports.outline import Heading, Outline, Paragraph, Part, PinnedText

@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from governance.meetings.packs import storage, tasks
 from governance.models import LedgerEntry, Meeting
-from governance.redaction.removals import REMOVALS
+from governance.privacy.redaction.removals import REMOVALS
 
 # The packs of older meetings are rebuilt only when someone opens them.
 REBUILT_FOR = timedelta(days=31)

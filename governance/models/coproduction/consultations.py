@@ -11,10 +11,10 @@ from django.utils import timezone
 
 from governance.models.base import GovernedQuerySet, Ledgered
 from governance.models.documents import Edition
-from governance.models.redaction.columns import ERASED
-from governance.models.redaction.reader import redact_for_reader
 from governance.models.snapshots import Pin
 from governance.models.submissions import CLOSED
+from governance.privacy.hiding.columns import ERASED
+from governance.privacy.hiding.reader import redact_for_reader
 from signpost.database.history import History
 
 

@@ -14,7 +14,7 @@ from governance.models.meetings import MET
 from governance.overview.tracker.late import describe_owner
 from governance.plan import selectors as plan_selectors
 from governance.plan.rounds.permissions import list_note_boards
-from governance.redaction.permissions import can_open_files, redactor_for, rights_of
+from governance.privacy.redaction.permissions import can_open_files, redactor_for, rights_of
 from governance.states import EditionState
 from governance.ui.base import can_view_governance, get_person
 from governance.ui.record_urls import get_item_url

@@ -23,7 +23,7 @@ from governance.plan import selectors as plan_selectors
 from governance.plan.admin.navigation import detail_url
 from governance.plan.lateness import Lateness, count_late
 from governance.plan.progress import ActionProgress
-from governance.redaction.permissions import redactor_for, rights_of
+from governance.privacy.redaction.permissions import redactor_for, rights_of
 from governance.states import EditionState
 from governance.ui.record_urls import get_detail_url
 

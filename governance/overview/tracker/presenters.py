@@ -14,7 +14,7 @@ from governance.overview.next_steps.edition_step import EditionStep
 from governance.overview.next_steps.editions import get_steps_by_edition
 from governance.overview.next_steps.jobs import Job
 from governance.overview.tracker.routes import NextMeeting, Progress, ProgressFinder, list_boards
-from governance.redaction.permissions import redactor_for, rights_of
+from governance.privacy.redaction.permissions import redactor_for, rights_of
 from governance.states import EditionState
 from governance.ui.record_urls import get_detail_url
 

@@ -31,18 +31,15 @@ from governance.models import (
     PinnedFile,
     Risk,
 )
-from governance.models.redaction.matching import redact_json
-from governance.models.redaction.reader import neutral_slug
-from governance.privacy import (
-    erasure_blockers,
-    erasure_plan,
-    erasure_repeats,
-    erasure_scope,
-    page_comments,
-    stored_text,
-    wagtail_copies,
-)
-from governance.privacy.erasure_scope import ErasureTarget
+from governance.privacy import page_comments
+from governance.privacy.erasure import blockers as erasure_blockers
+from governance.privacy.erasure import plan as erasure_plan
+from governance.privacy.erasure import repeats as erasure_repeats
+from governance.privacy.erasure import scope as erasure_scope
+from governance.privacy.erasure import stored_text, wagtail_copies
+from governance.privacy.erasure.scope import ErasureTarget
+from governance.privacy.hiding.matching import redact_json
+from governance.privacy.hiding.reader import neutral_slug
 from governance.privacy.whole_words import has_words
 from governance.signals import files_erased, record_changed
 from signpost.errors import ErrorDetail

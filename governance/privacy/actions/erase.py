@@ -14,11 +14,14 @@ from governance.core.ledger.serializers import subject_of
 from governance.core.permissions import INFORMATION_POSTS
 from governance.exceptions import raise_if_errors
 from governance.models import Appointment, ConsultationComment, Erasure, ErasureRequest, Membership, Minutes, Person
-from governance.models.redaction.columns import text_columns
-from governance.models.redaction.hidden import withheld
-from governance.models.redaction.kinds import KINDS
-from governance.privacy import erasure_blockers, erasure_plan, erasure_scope, retention
+from governance.privacy import retention
 from governance.privacy.actions import apply_erasure
+from governance.privacy.erasure import blockers as erasure_blockers
+from governance.privacy.erasure import plan as erasure_plan
+from governance.privacy.erasure import scope as erasure_scope
+from governance.privacy.hiding.columns import text_columns
+from governance.privacy.hiding.hidden import withheld
+from governance.privacy.hiding.kinds import KINDS
 from signpost.errors import ErrorDetail
 
 Basis = ErasureRequest.Basis

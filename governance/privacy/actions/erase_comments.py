@@ -9,10 +9,11 @@ from wagtail.models import Page
 from governance.core.ledger import chain
 from governance.exceptions import raise_if_errors
 from governance.models import Edition, Person
-from governance.models.redaction.columns import ERASED
-from governance.privacy import erasure_blockers, page_comments
+from governance.privacy import page_comments
 from governance.privacy.actions.erase import validate_officer
-from governance.privacy.stored_text import clean_up_after_commit
+from governance.privacy.erasure import blockers as erasure_blockers
+from governance.privacy.erasure.stored_text import clean_up_after_commit
+from governance.privacy.hiding.columns import ERASED
 from signpost.errors import ErrorDetail
 
 ERASE_LOG_ACTION = "governance.erase_comments"

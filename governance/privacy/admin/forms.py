@@ -11,13 +11,16 @@ from django.utils.text import Truncator
 
 from governance.core.ledger.serializers import subject_of
 from governance.models import Body, Edition, ErasureRequest, KeptFile, Pin, PinnedFile, RetentionRule
-from governance.models.redaction.columns import text_columns
-from governance.models.redaction.hidden import withheld_parts
-from governance.privacy import erasure_blockers, erasure_plan, erasure_repeats, erasure_scope
-from governance.privacy.erasure_scope import ErasureTarget
+from governance.privacy.erasure import blockers as erasure_blockers
+from governance.privacy.erasure import plan as erasure_plan
+from governance.privacy.erasure import repeats as erasure_repeats
+from governance.privacy.erasure import scope as erasure_scope
+from governance.privacy.erasure.scope import ErasureTarget
+from governance.privacy.hiding.columns import text_columns
+from governance.privacy.hiding.hidden import withheld_parts
 from governance.privacy.page_comments import PageComment
+from governance.privacy.redaction.references import column_label
 from governance.privacy.retention import DueForDisposal
-from governance.redaction.references import column_label
 from governance.ui.base_forms import BaseActionForm, ReasonForm
 from governance.ui.fields import DayInput, set_choices, textarea
 from signpost.dates import format_date

@@ -9,8 +9,8 @@ from django.utils import timezone
 from governance.core import permissions
 from governance.meetings import papers
 from governance.models import ErasureRequest, Paper, Person, Post
-from governance.privacy import erasure_scope
 from governance.privacy.actions import dispose, erase
+from governance.privacy.erasure import scope as erasure_scope
 from governance.ui.home_tasks import Officer, Task
 from signpost.home.tasks import Group
 

@@ -16,7 +16,7 @@ from governance.core.ledger.actors import Account
 from governance.exceptions import ActionError
 from governance.meetings.admin.context import parts
 from governance.models import BoardReport, Person
-from governance.redaction.permissions import can_open_files
+from governance.privacy.redaction.permissions import can_open_files
 from governance.reports import actions, annex, briefing_note, formats, highlight, inspection_pack, pack_index, selectors
 from governance.reports.admin.forms import AsAtForm, AttachForm
 from governance.ui import base

@@ -4,8 +4,8 @@ from collections.abc import Callable
 from functools import wraps
 from typing import Any, ParamSpec, TypeVar
 
-from governance.models.redaction.hidden import Hidden
-from governance.models.redaction.reader import Redactor, as_the_public, unredacted
+from governance.privacy.hiding.hidden import Hidden
+from governance.privacy.hiding.reader import Redactor, as_the_public, unredacted
 from signpost.caching.lookups import cache_until_changed
 
 P = ParamSpec("P")

@@ -9,7 +9,7 @@ from typing import Any
 from django.db.models import QuerySet
 from django.http import Http404
 
-from governance.models.redaction.reader import neutral_slug
+from governance.privacy.hiding.reader import neutral_slug
 
 
 class GoneError(Exception):

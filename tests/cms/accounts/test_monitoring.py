@@ -19,7 +19,7 @@ from governance.bodies.actions import appointments, memberships, registers
 from governance.core.ledger import chain
 from governance.models import LedgerPayload, Post, Seat, Withholding
 from governance.privacy import subject_access
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from signpost.mail import mute_notifications
 from tests.cms.accounts.support import (
     PASSWORD,

@@ -10,7 +10,7 @@ from governance.meetings.actions import action_items, papers, private_session, s
 from governance.meetings.minutes.actions.minutes import confirm_minutes
 from governance.meetings.minutes.actions.notes import write_notes
 from governance.models import Access, AgendaItem, Document, LegalKind, Minutes, Person, Post, Seat, Withholding
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from tests.cms.find.support import add_role, assert_results_open, create_user, find
 from tests.factories import governance as making
 from tests.governance.support import approval_rounds, plans

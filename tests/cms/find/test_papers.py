@@ -13,7 +13,7 @@ from governance.meetings.actions import action_items, papers, private_session, s
 from governance.models import Access, ErasureRequest, LegalKind, Post, Withholding
 from governance.privacy import subject_access
 from governance.privacy.actions import dispose, erase
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from tests.cms.find.support import add_role, create_user, find
 from tests.factories import governance as making
 from tests.governance.support.prior_approvals import build_word_file

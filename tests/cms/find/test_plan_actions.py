@@ -2,7 +2,7 @@
 
 from governance.models import Post, Seat
 from governance.plan.actions import progress, revisions
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from tests.cms.find.support import create_user, find
 from tests.factories import governance as making
 from tests.governance.conftest import initial_data, plan

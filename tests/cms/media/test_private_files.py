@@ -16,7 +16,7 @@ from wagtail.models import PageViewRestriction, Site
 from cms.models import SiteSettings, StandardPage
 from governance.meetings.actions import private_session
 from governance.models import Access, LegalKind
-from governance.redaction.permissions import can_read_draft
+from governance.privacy.redaction.permissions import can_read_draft
 from localoffer.models import Provider, ProviderAccess, Service, Status
 from localoffer.providers import auth
 from tests.factories import governance as making

@@ -18,7 +18,7 @@ from cms.models import StandardPage, User
 from cms.operations.jobs.schedule import sync_search_index
 from governance.models import Decision, Person, Withholding
 from governance.plan import selectors as plan_selectors
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from localoffer.imports.actions.run import import_services
 from localoffer.listings.actions.suspend import suspend
 from localoffer.listings.related import get_similar_listings

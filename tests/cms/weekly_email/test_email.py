@@ -20,7 +20,7 @@ from governance.meetings.actions import action_items
 from governance.models import Access, Person, Post, Seat, Withholding
 from governance.privacy import subject_access
 from governance.privacy.actions import erase
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from governance.states import Outcome
 from localoffer.models import BankHoliday
 from search import bootstrap

@@ -10,8 +10,8 @@ from governance.approvals.workshops import actions as workshop_actions
 from governance.lib.counts import describe_counts
 from governance.meetings.actions import agenda, schedule
 from governance.models import BoardReport
-from governance.redaction import report_files
-from governance.redaction.actions import withhold
+from governance.privacy.redaction import report_files
+from governance.privacy.redaction.actions import withhold
 from governance.reports import actions, briefing_note, formats
 from governance.states import Outcome
 from signpost.dates import format_date

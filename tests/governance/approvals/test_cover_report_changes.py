@@ -14,8 +14,8 @@ from governance.decisions.conditions.actions import send_changes
 from governance.decisions.conditions.delegates.actions import review_changes
 from governance.meetings.actions import agenda, papers, schedule
 from governance.models import Access, Condition, Submission, Withholding
-from governance.models.redaction.reader import as_the_public
-from governance.redaction.actions import withhold
+from governance.privacy.hiding.reader import as_the_public
+from governance.privacy.redaction.actions import withhold
 from governance.rules.types import Privacy
 from governance.states import Outcome
 from governance.ui.record_urls import get_item_url

@@ -14,7 +14,7 @@ from governance.documents import approval_status
 from governance.documents.selectors import get_document_overview
 from governance.exceptions import ActionError
 from governance.models import Decision
-from governance.redaction import actions as redaction_actions
+from governance.privacy.redaction import actions as redaction_actions
 from governance.states import EditionState, Outcome
 from signpost.errors import error_codes
 from tests.errors import raises_code

@@ -17,9 +17,9 @@ from governance.documents.actions import snapshots
 from governance.meetings.actions import action_items, attendance
 from governance.meetings.forward_plan import actions as forward_plan_actions
 from governance.models import Attendance, LedgerEntry, Person, Seat
-from governance.models.redaction.columns import ERASED
 from governance.privacy.actions import erase, rectify
-from governance.redaction import actions as redaction_actions
+from governance.privacy.hiding.columns import ERASED
+from governance.privacy.redaction import actions as redaction_actions
 from governance.states import EditionState, MeetingState
 from signpost.dates import format_time
 from tests.databases import ROOT

@@ -16,9 +16,9 @@ from governance.documents import approval_status
 from governance.documents import selectors as document_selectors
 from governance.documents.actions import editions
 from governance.models import Condition
-from governance.models.redaction.reader import as_the_public
 from governance.privacy.actions import erase
-from governance.redaction import actions as redaction_actions
+from governance.privacy.hiding.reader import as_the_public
+from governance.privacy.redaction import actions as redaction_actions
 from governance.reports import pack_pages
 from governance.states import Outcome
 from signpost.exports.outline import as_text

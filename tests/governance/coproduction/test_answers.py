@@ -17,10 +17,10 @@ from governance.coproduction.consultations.selectors import tagged_themes
 from governance.core.ledger import chain
 from governance.exceptions import ActionError
 from governance.models import FeedbackTheme, LedgerPayload
-from governance.models.redaction.reader import as_the_public
 from governance.privacy import subject_access
 from governance.privacy.actions import erase
-from governance.redaction.actions import withhold
+from governance.privacy.hiding.reader import as_the_public
+from governance.privacy.redaction.actions import withhold
 from tests import accounts
 from tests.errors import raises_code
 from tests.governance.coproduction.consultations.support import add_comment, circulate, consultation_details

@@ -15,8 +15,8 @@ from governance.coproduction.actions import answers
 from governance.coproduction.consultations.actions import comments
 from governance.meetings.actions import agenda, external, papers, schedule
 from governance.models import FeedbackTheme, StakeholderGroup, Submission, Withholding
-from governance.models.redaction.reader import as_the_public
-from governance.redaction.actions import withhold
+from governance.privacy.hiding.reader import as_the_public
+from governance.privacy.redaction.actions import withhold
 from signpost.exports.outline import as_text
 from tests.governance.coproduction.consultations.support import CLINICIAN, circulate
 from tests.governance.privacy.support import erase_row

@@ -21,7 +21,7 @@ from governance.decisions.conditions.actions import send_changes
 from governance.decisions.conditions.delegates.actions import review_changes
 from governance.meetings.actions import action_items, agenda, papers, schedule, status
 from governance.models import Access, Basis, Condition, Decision, LegalKind, MeetingAction, Post, Seat
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from governance.scrutiny.actions import recommendations
 from governance.states import ConditionState, Outcome
 from signpost.mail import mute_notifications

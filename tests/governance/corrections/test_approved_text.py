@@ -19,7 +19,7 @@ from governance.decisions.conditions.actions import send_changes
 from governance.documents import approval_status, draft_diff
 from governance.documents import exports as edition_export
 from governance.models import Body, Condition, Decision, TextCorrection, Withholding
-from governance.redaction import actions as redaction_actions
+from governance.privacy.redaction import actions as redaction_actions
 from governance.reports import selectors as report_selectors
 from governance.rules.types import Resolution
 from governance.states import Outcome

@@ -15,7 +15,7 @@ from governance.meetings.exports import action_sheet, agenda
 from governance.meetings.minutes.actions import minutes
 from governance.models import Appointment, LedgerPayload, LegalKind, Post
 from governance.privacy.actions import erase
-from governance.redaction import actions as redaction_actions
+from governance.privacy.redaction import actions as redaction_actions
 from governance.scrutiny.actions import recommendations
 from signpost.exports.outline import as_text
 from tests.factories import governance as making

@@ -24,7 +24,7 @@ from governance.meetings.minutes.actions.minutes import confirm_minutes, publish
 from governance.meetings.minutes.actions.notes import write_notes
 from governance.meetings.minutes.exports import corrected_decisions, minutes
 from governance.models import OPEN_STATES, Access, Basis, Body, Condition, Decision, LedgerPayload, Post
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from governance.reports import sections
 from governance.rules.types import Privacy, Resolution
 from governance.states import EditionState, Outcome

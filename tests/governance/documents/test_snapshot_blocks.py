@@ -22,7 +22,7 @@ from governance.corrections.approved_text.preview import preview_correction
 from governance.documents import draft_diff, text_diff
 from governance.documents.actions import snapshots
 from governance.exceptions import ActionError
-from governance.redaction import actions as redaction_actions
+from governance.privacy.redaction import actions as redaction_actions
 from governance.states import EditionState
 from localoffer.models import SharedContact
 from signpost.exports.formats import FORMATS

@@ -11,8 +11,8 @@ from governance.documents.selectors import get_document_overview
 from governance.evidence import actions
 from governance.meetings.actions import agenda, papers, schedule
 from governance.models import Document, Submission, Withholding
-from governance.models.redaction.reader import as_the_public
-from governance.redaction.actions import withhold
+from governance.privacy.hiding.reader import as_the_public
+from governance.privacy.redaction.actions import withhold
 from governance.reports import pack_pages
 from signpost.exports.outline import as_text
 from tests.factories import governance as making

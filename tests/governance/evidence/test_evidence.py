@@ -7,7 +7,7 @@ from governance.evidence import actions, selectors
 from governance.exceptions import ActionError
 from governance.models import InspectionCriterion, Withholding
 from governance.plan.actions import years
-from governance.redaction import actions as redaction_actions
+from governance.privacy.redaction import actions as redaction_actions
 from tests.errors import raises_code
 from tests.factories.governance import BY
 

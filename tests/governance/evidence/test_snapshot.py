@@ -17,7 +17,7 @@ from governance.evidence import actions, selectors, snapshot
 from governance.exceptions import ActionError
 from governance.models import Condition, Post, Withholding
 from governance.privacy.actions import erase
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from governance.reports import pack_pages
 from governance.states import Outcome
 from signpost.exports.outline import GENERATED

@@ -14,7 +14,7 @@ from governance.meetings.actions import agenda, papers, schedule, status, takedo
 from governance.meetings.admin.papers.forms import PublishForm
 from governance.models import Access, ErasureRequest, Paper, Post
 from governance.privacy.actions import erase
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from governance.states import Outcome
 from tests.factories.governance import council_officer, recent_start_time, record_decision, required_fields
 from tests.governance.support import approval_rounds

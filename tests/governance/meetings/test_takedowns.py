@@ -14,7 +14,7 @@ from governance.meetings.packs.content import load_content
 from governance.meetings.papers import current_papers, is_taken_down, status_label
 from governance.models import ErasureRequest, Post, Withholding
 from governance.privacy.actions import erase
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from tests import accounts
 from tests.errors import raises_code
 from tests.factories import governance as making

@@ -17,7 +17,7 @@ from governance.exceptions import ActionError
 from governance.models import Post
 from governance.plan import selectors
 from governance.plan.actions import content, progress, years
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from governance.reports import sections
 from tests.errors import raises_code
 from tests.factories import governance as making

@@ -20,7 +20,7 @@ from governance.models.submissions import Access
 from governance.plan import measures, selectors
 from governance.plan.actions import amendments, content, progress, revisions
 from governance.plan.blocks import PlanPriorityBlock
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from governance.reports import sections
 from governance.rules.types import Privacy
 from signpost.dates import format_date

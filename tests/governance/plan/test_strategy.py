@@ -19,7 +19,7 @@ from governance.plan.actions import carry_over, content, progress, revisions, ye
 from governance.plan.actions.strategy import link_plan
 from governance.plan.outturn.actions import publish_outturn
 from governance.plan.strategy import PublicStrategy, choose_public_titles, section_key
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from signpost.dates import format_date
 from tests.errors import raises_code
 from tests.factories.governance import council_officer

@@ -4,7 +4,7 @@ from wagtail.models import Comment, CommentReply
 
 from governance.models import ErasureRequest, Withholding
 from governance.privacy.actions import erase
-from governance.redaction import actions as redaction_actions
+from governance.privacy.redaction import actions as redaction_actions
 
 ERASURE_DETAILS = {"basis": ErasureRequest.Basis.PERSON, "reason": "The family asked in writing."}
 COMMENT_TEXT = "Ask Nia Nurse about this."

@@ -30,11 +30,12 @@ from governance.models import (
     Seat,
     Terms,
 )
-from governance.models.redaction.columns import ERASED
-from governance.models.redaction.matching import normalize_text
-from governance.privacy import erasure_plan, retention
+from governance.privacy import retention
 from governance.privacy.actions import dispose, erase
-from governance.redaction import actions as redaction_actions
+from governance.privacy.erasure import plan as erasure_plan
+from governance.privacy.hiding.columns import ERASED
+from governance.privacy.hiding.matching import normalize_text
+from governance.privacy.redaction import actions as redaction_actions
 from signpost.errors import error_codes
 from tests.errors import raises_code
 from tests.factories import governance as making

@@ -25,9 +25,9 @@ from governance.models import (
     Person,
     Seat,
 )
-from governance.models.redaction.columns import ERASED
-from governance.models.redaction.reader import as_the_public
 from governance.privacy.actions import erase
+from governance.privacy.hiding.columns import ERASED
+from governance.privacy.hiding.reader import as_the_public
 from governance.states import EditionState
 from tests.errors import raises_code
 from tests.factories import governance as making

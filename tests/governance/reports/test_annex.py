@@ -24,8 +24,8 @@ from governance.meetings.actions import agenda, papers, private_session, schedul
 from governance.meetings.actions.papers import correct_paper
 from governance.meetings.volumes import list_volumes
 from governance.models import Access, BoardReport, Indicator, LegalKind, Paper, Reading, Seat
-from governance.redaction import report_files
-from governance.redaction.actions import withhold
+from governance.privacy.redaction import report_files
+from governance.privacy.redaction.actions import withhold
 from governance.reports import actions, annex, briefing_note, formats, highlight, inspection_pack
 from governance.rules.exempt_information import describe_ground
 from signpost.exports.letterhead import Letterhead

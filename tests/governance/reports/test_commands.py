@@ -14,7 +14,7 @@ from django.utils import timezone
 from governance import verify
 from governance.meetings.actions import private_session
 from governance.models import Access, Withholding
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from tests.factories import governance as making
 from tests.governance.reports.conftest import save
 from tests.governance.support import marked_text

@@ -11,7 +11,7 @@ from pypdf import PdfReader
 from governance.approvals.actions import historic
 from governance.exceptions import ActionError
 from governance.models import BoardReport, Document, Withholding
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from governance.reports import attention, briefing_note, formats, highlight
 from governance.states import Outcome
 from signpost.exports.formats import FORMATS

@@ -19,7 +19,7 @@ from governance.indicators.periods import parse_period
 from governance.models import BoardReport, Body, Indicator, PlanAction, PlanYear, ProgressUpdate, Reading
 from governance.plan.actions import amendments, content, progress, revisions, years
 from governance.plan.rounds.actions import rounds, updates
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from governance.reports import (
     actions,
     briefing_note,

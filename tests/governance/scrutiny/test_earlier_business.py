@@ -14,8 +14,8 @@ from governance.meetings.volumes import list_supplements
 from governance.models import Access, Meeting, MeetingAction, Post, Withholding
 from governance.overview.next_steps.jobs import Job
 from governance.overview.next_steps.meetings import list_steps
-from governance.redaction import report_files
-from governance.redaction.actions import withhold
+from governance.privacy.redaction import report_files
+from governance.privacy.redaction.actions import withhold
 from governance.reports import new_responses
 from governance.scrutiny import selectors
 from governance.scrutiny.actions import questions, recommendations

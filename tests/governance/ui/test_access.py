@@ -29,7 +29,7 @@ from governance.models import (
     Withholding,
 )
 from governance.privacy.actions import erase
-from governance.redaction import actions as redaction_actions
+from governance.privacy.redaction import actions as redaction_actions
 from governance.states import Outcome
 from governance.ui import site
 from governance.ui.buttons import registry as action_registry

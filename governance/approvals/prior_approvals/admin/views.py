@@ -13,7 +13,7 @@ from governance.approvals.prior_approvals.admin.forms import AddForm
 from governance.documents.admin.views import get_crumb
 from governance.models import PriorApproval
 from governance.plan.imports.actions import validate_import
-from governance.redaction.permissions import can_open_files
+from governance.privacy.redaction.permissions import can_open_files
 from governance.ui.action_view import GovernanceActionView
 from governance.ui.base import get_blocking_errors, get_current_person, read_only_view, render_admin
 from governance.ui.buttons import registry as action_registry

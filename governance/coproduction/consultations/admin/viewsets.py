@@ -16,7 +16,7 @@ from governance.coproduction.consultations.admin import forms, held_comments
 from governance.coproduction.sections import section_headings
 from governance.lib.csv_export import csv_response
 from governance.models import Consultation, ConsultationComment, Person
-from governance.redaction.permissions import redactor_for
+from governance.privacy.redaction.permissions import redactor_for
 from governance.ui.action_view import GovernanceActionView
 from governance.ui.base import get_blocking_errors, get_current_person, read_only_view, render_admin
 from governance.ui.ledger_views import LedgerViewSet, ViewSetActionView

@@ -15,7 +15,7 @@ from governance.decisions.conditions.admin import presenters
 from governance.decisions.conditions.admin.forms import SendChangesForm
 from governance.documents import amendments, draft_diff
 from governance.models import Decision, Edition, Pin
-from governance.redaction import permissions as redaction_permissions
+from governance.privacy.redaction import permissions as redaction_permissions
 from governance.ui.action_view import GovernanceActionView
 from governance.ui.base import read_only_view
 from signpost.exports.responses import file_response

@@ -6,7 +6,7 @@ from django.utils import timezone
 from governance.core import permissions
 from governance.core.ledger.serializers import subject_of
 from governance.models import Condition, Override, Person, Post
-from governance.redaction.permissions import redactor_for
+from governance.privacy.redaction.permissions import redactor_for
 from governance.rules import separation_of_duties
 from signpost.errors import ErrorDetail
 

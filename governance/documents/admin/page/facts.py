@@ -31,9 +31,9 @@ from governance.models import (
     Submission,
     Workshop,
 )
-from governance.models.redaction.reader import unredacted
 from governance.plan.snapshot import NO_PRIORITIES
-from governance.redaction.permissions import can_read_draft
+from governance.privacy.hiding.reader import unredacted
+from governance.privacy.redaction.permissions import can_read_draft
 from governance.rules import approval_routes
 from governance.states import EditionState
 from governance.ui.base import AvailableAction, get_current_person, is_information_officer

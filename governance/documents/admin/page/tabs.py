@@ -12,7 +12,7 @@ from governance.documents import text_diff
 from governance.documents.admin.page.facts import EditionFacts
 from governance.meetings.draft_papers import selectors as draft_papers
 from governance.models import Condition, Decision
-from governance.redaction.permissions import can_open_files
+from governance.privacy.redaction.permissions import can_open_files
 from governance.states import CORRECTABLE, ConditionState
 from governance.ui.buttons import registry as action_registry
 from signpost.exports.formats import available_formats

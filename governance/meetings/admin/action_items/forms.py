@@ -8,7 +8,7 @@ from governance.corrections.actions import wording
 from governance.meetings.actions.action_items import CLOSED_STATES
 from governance.meetings.admin.forms import LaterMeetingForm
 from governance.models import Body, MeetingAction, Person
-from governance.models.redaction.reader import stored_value
+from governance.privacy.hiding.reader import stored_value
 from governance.scrutiny.actions import recommendations
 from governance.scrutiny.admin.forms import RECEIVED_ON_HELP_TEXT, ResponseFieldsMixin
 from governance.ui.base_forms import ActionModelForm, BaseActionForm, BaseCorrectionForm

@@ -9,7 +9,7 @@ from governance.decisions.actions import record
 from governance.decisions.public.presenters import format_heading
 from governance.meetings.admin.agenda.decision_forms import ItemForms
 from governance.models import AgendaItem
-from governance.models.redaction.reader import as_the_public
+from governance.privacy.hiding.reader import as_the_public
 from governance.rules import attendance, exempt_information
 from governance.rules.types import Resolution
 from governance.states import CONDITIONAL

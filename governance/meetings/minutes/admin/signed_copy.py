@@ -7,7 +7,7 @@ from django.urls import reverse
 from governance.core.files import storage
 from governance.meetings.admin.context import crumb
 from governance.models import Minutes
-from governance.redaction import permissions as redaction_permissions
+from governance.privacy.redaction import permissions as redaction_permissions
 from governance.ui.base import read_only_view, render_admin
 from signpost.exports import letterhead
 

@@ -13,7 +13,7 @@ from cms.operations.jobs import scheduler
 from cms.operations.jobs.schedule import get_schedule
 from governance.models import ErasureRequest, Post, Withholding
 from governance.privacy.actions import erase
-from governance.redaction import actions as redaction_actions
+from governance.privacy.redaction import actions as redaction_actions
 from tests.factories import governance as making
 
 JOB = "backup_after_erasure"

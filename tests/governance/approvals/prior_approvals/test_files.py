@@ -16,7 +16,7 @@ from governance.exceptions import ActionError
 from governance.models import Document, PriorApproval
 from governance.privacy import subject_access
 from governance.privacy.actions import erase
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from governance.reports import inspection_pack
 from signpost.exports.letterhead import Letterhead
 from tests.errors import raises_code

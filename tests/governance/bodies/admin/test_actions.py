@@ -6,7 +6,7 @@ from django.utils import timezone
 from governance.bodies.actions import appointments, memberships
 from governance.core import permissions
 from governance.models import Membership, Post, Seat, Withholding
-from governance.redaction import actions as redaction_actions
+from governance.privacy.redaction import actions as redaction_actions
 from tests.factories import governance as making
 from tests.governance.support import officers
 from tests.governance.support.action_forms import action_url, submit_action

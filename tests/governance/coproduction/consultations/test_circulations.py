@@ -23,9 +23,10 @@ from governance.coproduction.selectors import public_editions
 from governance.core.ledger import chain
 from governance.exceptions import ActionError
 from governance.models import Access, ErasureRequest, LedgerPayload, Person
-from governance.privacy import erasure_scope, subject_access
+from governance.privacy import subject_access
 from governance.privacy.actions import erase
-from governance.redaction.actions import lift, withhold
+from governance.privacy.erasure import scope as erasure_scope
+from governance.privacy.redaction.actions import lift, withhold
 from governance.reports import pack_pages
 from governance.rules.types import Privacy
 from tests.errors import raises_code

@@ -20,7 +20,7 @@ from governance.coproduction.consultations.actions import circulations, comments
 from governance.exceptions import ActionError
 from governance.meetings.actions import agenda, papers, schedule
 from governance.models import Access, ConsultationComment
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from governance.rules.types import Privacy
 from tests.errors import raises_code
 from tests.governance.coproduction.consultations.support import (

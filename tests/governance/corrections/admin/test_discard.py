@@ -15,7 +15,7 @@ from governance.meetings.actions import agenda, schedule, status, unfinished_bus
 from governance.models import Document, PlanYear
 from governance.plan.actions import content, years
 from governance.privacy.actions import erase
-from governance.redaction import actions as redaction_actions
+from governance.privacy.redaction import actions as redaction_actions
 from governance.states import SubmissionState
 from signpost.dates import format_date
 from signpost.errors import error_codes

@@ -15,7 +15,7 @@ from governance.decisions.actions import amend, confirm
 from governance.decisions.conditions.actions import discharge as conditions
 from governance.documents import approval_status
 from governance.models import Condition, Decision, Edition, Override
-from governance.privacy import erasure_blockers
+from governance.privacy.erasure import blockers as erasure_blockers
 from governance.states import ConditionState, EditionState, Outcome
 from tests.factories.governance import (
     condition,

@@ -12,7 +12,7 @@ from governance.decisions.conditions.actions import discharge as conditions
 from governance.decisions.conditions.actions import send_changes
 from governance.documents import approval_status
 from governance.models import Condition, Withholding
-from governance.redaction import actions as redaction_actions
+from governance.privacy.redaction import actions as redaction_actions
 from governance.states import EditionState, Outcome
 from tests.factories.governance import (
     condition,

@@ -13,7 +13,7 @@ from governance.core.ledger import checkpoints
 from governance.decisions.actions import confirm
 from governance.meetings.actions import agenda, attendance, papers, schedule, status
 from governance.models import Membership, Post, Seat, Withholding
-from governance.redaction import actions as redaction_actions
+from governance.privacy.redaction import actions as redaction_actions
 from governance.rules.types import NewCondition, Votes
 from governance.states import Outcome
 from tests.factories import governance as making

@@ -8,7 +8,7 @@ from cms.models import StrategyPage
 from governance.coproduction import actions as coproduction
 from governance.documents.extracts import find_extracts
 from governance.models import Post, Withholding
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from governance.ui.public.glossary import find_terms
 from tests.factories.governance import council_officer
 from tests.governance.support.approval_rounds import decide, draft, submit

@@ -15,7 +15,7 @@ from governance.meetings.minutes.actions.minutes import publish_minutes
 from governance.meetings.minutes.actions.notes import write_notes
 from governance.meetings.packs.content import load_content
 from governance.models import Access
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from governance.ui.record_urls import get_detail_url
 from signpost.errors import error_codes
 from signpost.exports.outline import as_text

@@ -16,7 +16,7 @@ from governance.meetings.actions import agenda, papers, private_session
 from governance.meetings.packs import storage
 from governance.models import Access, ErasureRequest, Post, Withholding
 from governance.privacy.actions import erase
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from signpost.exports.formats import FORMATS
 from signpost.exports.letterhead import Letterhead
 from signpost.exports.outline import Outline, PinnedText

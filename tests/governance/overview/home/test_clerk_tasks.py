@@ -16,7 +16,7 @@ from governance.meetings.forward_plan import actions as forward_plan_actions
 from governance.meetings.minutes.actions import minutes as minutes_actions
 from governance.models import Condition, ImplicationType, LegalKind, Override, Post, Seat, Terms, Withholding
 from governance.privacy.actions import erase
-from governance.redaction import actions as redaction_actions
+from governance.privacy.redaction import actions as redaction_actions
 from governance.scrutiny.call_in import actions as call_in_actions
 from governance.states import Outcome
 from tests.errors import raises_code

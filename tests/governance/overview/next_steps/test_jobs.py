@@ -41,7 +41,7 @@ from governance.overview.next_steps import meetings
 from governance.overview.next_steps.jobs import Job
 from governance.overview.next_steps.step import Step
 from governance.plan.actions import years
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from governance.rules.types import Resolution
 from governance.scrutiny.actions import recommendations
 from governance.scrutiny.call_in import actions as call_in_actions

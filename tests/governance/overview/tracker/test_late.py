@@ -18,7 +18,7 @@ from governance.models import Access, LegalKind, Post, Submission, Withholding
 from governance.overview.tracker.late import Kind, list_late_items
 from governance.overview.tracker.overview import build_overview
 from governance.plan.actions import content, progress
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from governance.rules.types import NewCondition
 from governance.scrutiny.actions import recommendations
 from governance.states import EditionState, Outcome

@@ -16,7 +16,7 @@ from governance.bodies.actions import registers
 from governance.documents.actions import editions, reviews
 from governance.meetings.actions import agenda, schedule
 from governance.models import Access, Body, Post, Withholding
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from governance.rules.types import Privacy
 from governance.states import Outcome
 from governance.ui import site

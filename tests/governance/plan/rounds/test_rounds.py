@@ -12,7 +12,7 @@ from governance.models import SubmittedUpdate
 from governance.plan.actions import progress, revisions
 from governance.plan.rounds import selectors
 from governance.plan.rounds.actions import review, rounds, updates
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from tests.errors import raises_code
 from tests.governance.support import approval_rounds
 

@@ -8,7 +8,7 @@ from governance.models import Post
 from governance.plan.actions import amendments, progress
 from governance.plan.rounds import selectors
 from governance.plan.rounds.actions import rounds, updates
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from tests.factories import governance as making
 from tests.governance.support import officers
 

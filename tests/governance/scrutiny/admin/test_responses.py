@@ -18,8 +18,8 @@ from governance.corrections.actions import wording
 from governance.exceptions import ActionError
 from governance.meetings.actions import external, private_session
 from governance.models import Access, Body, ErasureRequest, KeptFile, LegalKind, Post, Seat, Withholding
-from governance.privacy import erasure_plan
-from governance.redaction import actions as redaction_actions
+from governance.privacy.erasure import plan as erasure_plan
+from governance.privacy.redaction import actions as redaction_actions
 from governance.rules import notice_periods
 from governance.scrutiny.actions import recommendations
 from governance.scrutiny.admin.forms import ResponseForm

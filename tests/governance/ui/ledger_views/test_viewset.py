@@ -11,7 +11,7 @@ from governance.approvals.actions import default_route
 from governance.approvals.workshops import actions as workshop_actions
 from governance.coproduction import actions
 from governance.models import LedgerEntry, Post, StakeholderGroup, Withholding
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from tests import accounts
 from tests.factories import governance as making
 from tests.governance.support import approval_rounds

@@ -18,7 +18,7 @@ from governance.documents import draft_diff
 from governance.meetings.admin.agenda.decision_forms import ConditionForm
 from governance.models import Condition, Decision, Post
 from governance.plan.actions import content
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from governance.states import ConditionState, Outcome
 from signpost.dates import format_date
 from tests.factories import governance as making

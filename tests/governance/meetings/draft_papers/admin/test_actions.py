@@ -21,9 +21,9 @@ from governance.meetings.draft_papers import actions
 from governance.meetings.packs.content import load_content
 from governance.meetings.volumes import MAIN
 from governance.models import Access, Appendix, ErasureRequest, Paper, Post, Submission
-from governance.models.redaction.reader import as_the_public
 from governance.privacy.actions import erase
-from governance.redaction.actions import withhold
+from governance.privacy.hiding.reader import as_the_public
+from governance.privacy.redaction.actions import withhold
 from governance.rules.types import Privacy
 from tests.errors import raises_code
 from tests.factories import governance as making

@@ -13,7 +13,7 @@ from governance.plan.actions import amendments, progress
 from governance.plan.rounds.actions import review, rounds, updates
 from governance.privacy import subject_access
 from governance.privacy.actions import erase
-from governance.redaction.actions import withhold
+from governance.privacy.redaction.actions import withhold
 from tests.governance.support import officers
 
 

@@ -1,0 +1,115 @@
+"""Forms for withholding content from the public and for restoring it."""
+
+import html
+import re
+from typing import Any
+
+from django import forms
+from django.db.models import Model
+from django.utils.html import format_html
+from django.utils.text import Truncator
+
+from governance.exceptions import ActionError
+from governance.models import Edition, Pin, Withholding
+from governance.privacy.hiding.matching import split_paragraphs
+from governance.privacy.redaction import actions as redaction_actions
+from governance.privacy.redaction.references import choices, column_label, row_of
+from governance.privacy.redaction.short_words import Mention, find_mentions
+from governance.ui.base_forms import BaseActionForm, ReasonForm
+from governance.ui.fields import set_choices, textarea
+from governance.ui.record_urls import get_detail_url
+
+# The characters shown before a word in another record.
+_CONTEXT_LENGTH = 60
+
+
+class ReferenceForm(forms.Form):
+    """Identify a record by its ledger reference."""
+
+    reference = forms.CharField(
+        max_length=100,
+        help_text="The reference shown on the record’s page, for example decision:7, paper:12, minutes:3, keptfile:5 or membership:4.",
+    )
+
+    def clean_reference(self) -> str:
+        reference = self.cleaned_data["reference"].strip().lower()
+        try:
+            row_of(reference)
+        except ActionError as error:
+            raise forms.ValidationError(
+                [forms.ValidationError(reason, code="invalid_reference") for reason in error.reasons]
+            ) from error
+        return reference
+
+
+class WithholdForm(BaseActionForm):
+    part = forms.ChoiceField(
+        required=False,
+        label="Field",
+        help_text="It will be hidden in every version of the record. The hash remains in the audit trail.",
+    )
+    keep_current = forms.BooleanField(required=False, label="Leave the corrected version public")
+    also = forms.MultipleChoiceField(
+        required=False,
+        widget=forms.CheckboxSelectMultiple,
+        label="Other records with the same word",
+        help_text="A short word is hidden in this record and its copies. In these records it may be an ordinary word, "
+        "or mean someone else. Tick any that should be redacted too. The whole of each ticked field will be hidden.",
+    )
+    ground = forms.ChoiceField(choices=Withholding.Ground)
+    note = forms.CharField(required=False, widget=textarea(2), help_text="Not shown to the public.")
+
+    def configure(self, about: Any) -> None:
+        set_choices(self, "part", [("", "Whole record"), *choices(about)])
+        self.mentions = {mention.key: mention for mention in find_mentions(about)}
+        if self.mentions:
+            set_choices(self, "also", [(key, _describe_mention(mention)) for key, mention in self.mentions.items()])
+        else:
+            del self.fields["also"]
+        if current := redaction_actions.find_current_version(about):
+            self.fields["keep_current"].help_text = format_html(
+                'Read <a href="{}">the corrected version</a> first. Tick this if the information is not in it. Otherwise it will be hidden too.',
+                get_detail_url(row_of(current)),
+            )
+        else:
+            del self.fields["keep_current"]
+        if isinstance(about, Pin):  # decisions take their headings from its title
+            self.fields["part"].initial = "html"
+        if isinstance(about, Edition | Pin) and not current:
+            self.intro = (
+                "Redacting the text hides all of it, and it cannot be erased until it is replaced or withdrawn. "
+                "To remove only a name from an approved text, ask the lead officer to take it out with a correction. "
+                "Then find the earlier version with Subject access search, and redact that."
+            )
+        if submission := getattr(about, "submission", None):
+            edition = submission.passage.edition
+            self.intro = (
+                f"This will not redact the title of the document: “{edition.title}”. To hide the title, "
+                f"redact edition:{edition.pk} too."
+            )
+
+    def clean_also(self) -> list[tuple[Model, str]]:
+        return [(self.mentions[key].row, self.mentions[key].column) for key in self.cleaned_data["also"]]
+
+
+def _describe_mention(mention: Mention) -> str:
+    row = mention.row
+    text = " ".join(split_paragraphs(getattr(row, mention.column)))
+    match = re.search(rf"\b{re.escape(mention.matcher.said)}\b", text, re.IGNORECASE)
+    start = max(0, match.start() - _CONTEXT_LENGTH) if match else 0
+    excerpt = Truncator(text[start:]).chars(2 * _CONTEXT_LENGTH)
+    return format_html(
+        '{} of <a href="{}" target="_blank">{} {}</a>: “{}{}”',
+        column_label(row, mention.column),
+        get_detail_url(row),
+        row._meta.verbose_name,
+        row.pk,
+        "…" if start else "",
+        html.unescape(excerpt),
+    )
+
+
+class LiftForm(ReasonForm):
+    def configure(self, about: Withholding) -> None:
+        if (copies := len(redaction_actions.linked_redactions(about))) > 1:
+            self.intro = f"The redaction will be lifted on all {copies} agendas or versions that have it."
