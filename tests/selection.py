@@ -49,6 +49,7 @@ RUN_ON_POSTGRESQL = (
     "tests/localoffer/listings/test_loading.py",
     "tests/localoffer/providers/",
     # Queries that rely on text matching, ordering, JSON or aggregation.
+    "tests/cms/integrations/test_erasure_properties.py",
     "tests/cms/integrations/test_personal_data.py",
     "tests/cms/integrations/test_website_erasure.py",
     "tests/governance/plan/admin/table/",

@@ -178,6 +178,7 @@ CI_IN_A_BROWSER = (
 )
 # Migrations, the ledger and backups.
 CI_ON_POSTGRESQL = (
+    "tests/cms/integrations/test_erasure_properties.py",
     "tests/cms/operations/backup/",
     "tests/cms/test_block_migration.py",
     "tests/compat/test_upgrade.py",

@@ -1,19 +1,18 @@
 """Include weekly email preferences in subject access searches."""
 
-from collections.abc import Collection, Iterator
-from datetime import date
+from collections.abc import Iterator, Sequence
 
 from cms.models import WeeklyEmailPreference
-from governance.privacy.hiding.matching import normalize_text
-from governance.privacy.subject_access import SearchMatch
+from governance.privacy.hiding.matching import TextMatcher
+from governance.privacy.subject_access import Period, SearchMatch
 from signpost.dates import format_date
 
 
-def find_matches(names: Collection[str], period: tuple[date, date]) -> Iterator[SearchMatch]:
-    """Yield the preferences of anyone with one of these normalised names. They are current, so have no period."""
+def find_matches(matchers: Sequence[TextMatcher], period: Period) -> Iterator[SearchMatch]:
+    """Yield the preferences of anyone with one of these names. They are current, so have no period."""
     for preference in WeeklyEmailPreference.objects.select_related("user__person", "person"):
         holder = _describe_holder(preference)
-        if not any(name in normalize_text(holder) for name in names):
+        if not any(matcher.is_in(holder) for matcher in matchers):
             continue
         says = f"{holder}: turned {'on' if preference.is_on else 'off'}"
         if preference.last_sent_on:

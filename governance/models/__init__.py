@@ -23,7 +23,14 @@ from governance.models.coproduction.engagement import (
     ThemeSource,
 )
 from governance.models.coproduction.workshops import Workshop
-from governance.models.data_protection import Erasure, ErasureRequest, LegalHold, Rectification
+from governance.models.data_protection import (
+    ErasedFile,
+    Erasure,
+    ErasureRequest,
+    LegalHold,
+    PendingErasure,
+    Rectification,
+)
 from governance.models.decisions.confirmations import (
     Confirmation,
     ConfirmationLink,

@@ -11,6 +11,9 @@ from governance.models.meetings import Meeting
 from signpost.database.history import History
 from signpost.dates import format_date
 
+# Starts the subject of a request that is for mentions of a name, and for no one record. A number follows.
+NAME_PREFIX = "name:"
+
 
 class ErasureRequest(Ledgered):
     """An officer's request to erase text, a file or a name, which a second officer approves or refuses."""
@@ -31,9 +34,9 @@ class ErasureRequest(Ledgered):
     part = models.CharField(
         "field", max_length=50, blank=True, help_text="Leave blank to erase all the text in the record."
     )
-    # For a name that other people share, the other subjects to erase it from.
+    # Some stored requests list the records that a shared name was to be erased from, and those that were offered.
+    # They are part of those rows' ledger entries. New requests leave them empty.
     also_in = models.JSONField(default=list, blank=True, editable=False)
-    # The mentions of a shared name that the requester reviewed. Later mentions may refer to anyone.
     offered = models.JSONField(default=list, blank=True, editable=False)
     # The other versions and copies that the second officer chose not to erase.
     left = models.JSONField("records left unchanged", default=list, blank=True, editable=False)
@@ -63,6 +66,31 @@ class ErasureRequest(Ledgered):
     def __str__(self) -> str:
         return f"Erasure of {self.subject} {self.part}".strip()
 
+    @property
+    def is_for_name(self) -> bool:
+        return self.subject.startswith(NAME_PREFIX)
+
+
+class PendingErasure(models.Model):
+    """The names and mentions that await the second officer. It is deleted with the answer, so the name is not kept."""
+
+    request = models.OneToOneField(ErasureRequest, on_delete=models.CASCADE, related_name="+")
+    names = models.JSONField()
+    anchors = models.JSONField()
+
+    def __str__(self) -> str:
+        return str(self.request)
+
+
+class ErasedFile(models.Model):
+    """A file whose erasure is committed, but which may still be on disk. The row is deleted with the file."""
+
+    # Relative to DATA_DIR.
+    path = models.TextField()
+
+    def __str__(self) -> str:
+        return f"Erased file {self.pk}"
+
 
 class Erasure(AppendOnly):
     """The receipt for erasing one row's text or file. It keeps the date, legal basis and hash."""
@@ -85,7 +113,7 @@ class Erasure(AppendOnly):
     def notice(self) -> str:
         """The text shown in place of the erased text. For a name, it is worded to fit inside a sentence."""
         day = format_date(timezone.localdate(self.at))
-        if self.request.subject.startswith("person:"):
+        if self.request.subject.startswith(("person:", NAME_PREFIX)):
             return f"(name erased on {day})"
         return f"Erased on {day}: {self.request.get_basis_display()}"
 

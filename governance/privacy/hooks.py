@@ -4,9 +4,9 @@ from django.urls import path
 from wagtail import hooks
 from wagtail.log_actions import LogActionRegistry
 
-from governance.privacy.actions.erase_comments import ERASE_LOG_ACTION
 from governance.privacy.admin import actions, home_tasks, views
 from governance.privacy.admin.registers import ErasureRegisterViewSet, HoldRegisterViewSet
+from governance.privacy.erasure.writing import PAGE_LOG_ACTION
 from governance.ui import site
 from governance.ui.home_tasks import OfficerTasks
 from signpost import features
@@ -23,7 +23,6 @@ features.add_tasks(OfficerTasks(home_tasks.get_tasks))
 
 site.admin_urls.add(
     path("subject-access/", views.subject_access_search, name="disclosure"),
-    path("subject-access/comments/<int:pk>/", views.EraseCommentsView.as_view(), name="page-comments"),
     path("disposal/", views.disposal, name="disposal"),
     path("disposal/request/", views.request_disposal, name="disposal-request"),
     path("disposal/approve/", views.approve_disposal, name="disposal-approve"),
@@ -33,4 +32,6 @@ site.admin_urls.add(
 
 @hooks.register("register_log_actions")
 def register_log_actions(log_actions: LogActionRegistry) -> None:
-    log_actions.register_action(ERASE_LOG_ACTION, "Erase comments", "Erased comments")
+    log_actions.register_action(PAGE_LOG_ACTION, "Erase text", "Erased text")
+    # Stored entries have this action, though nothing writes it.
+    log_actions.register_action("governance.erase_comments", "Erase comments", "Erased comments")

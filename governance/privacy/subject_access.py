@@ -1,34 +1,32 @@
-"""Search governance data by name, body and period, for subject access and freedom of information requests.
+"""Search by name, body and period, for subject access and freedom of information requests.
 
 See article 15 of the UK GDPR and the Freedom of Information Act 2000. The officer must review the results, because
 the same text may name other people.
 """
 
-import json
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Mapping
-from dataclasses import dataclass, replace
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date
-from functools import cache
 from typing import Any, TypeAlias
 
 from django.db.models import ForeignKey, Model, Q, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 from wagtail import hooks
-from wagtail.models import Revision
+from wagtail.models import Page, Revision
 
 from governance.audit.field_changes import RelatedNames, display_value
 from governance.audit.record_history import name_user
 from governance.audit.timeline import entries
 from governance.core.ledger import registry as ledger_registry
 from governance.core.ledger.serializers import format_timestamp, serialize_unredacted, subject_of
-from governance.documents.text_diff import extract_paragraphs
 from governance.models import (
     Body,
     ConsultationComment,
     Edition,
     KeptFile,
+    LedgerPayload,
     Membership,
     Person,
     Pin,
@@ -36,20 +34,23 @@ from governance.models import (
     Reviewer,
     SubmittedUpdate,
 )
-from governance.privacy import page_comments, page_text
-from governance.privacy.erasure import repeats as erasure_repeats
-from governance.privacy.hiding.columns import ERASED, text_columns
+from governance.privacy import page_comments
+from governance.privacy.erasure import governed
+from governance.privacy.erasure.mentions import build_name_matchers, is_searchable
+from governance.privacy.erasure.occurrences import Occurrence
+from governance.privacy.hiding.columns import ERASED
 from governance.privacy.hiding.kinds import KINDS
-from governance.privacy.hiding.matching import normalize_text, searchable_text
+from governance.privacy.hiding.matching import TextMatcher
+from governance.privacy.hiding.reader import unredacted
 from governance.privacy.hiding.related_rows import by_kind
 
-# Other apps add their matches. Each hook takes the normalised names and the (first, last) days of the period.
+# Other apps add their matches. Each hook takes the matchers and the (first, last) days of the period.
 SEARCH_HOOK = "find_subject_access_matches"
 
-# Labels for text that is not in the row's current columns.
 _EARLIER = "in an earlier version"
-_WHY = "why it was changed"
+_ERASE_RECORD = "To erase all its text, open it, redact it if it is public, and select “Request erasure”."
 
+Period: TypeAlias = tuple[date, date]
 # The IDs, by model, that refer to a person: their own row, and the seats used for attendance, interests and votes.
 References: TypeAlias = Mapping[type[Model], set[int]]
 
@@ -72,6 +73,10 @@ class SearchMatch:
         return self.subject.partition(":")[0]
 
     @property
+    def is_governed(self) -> bool:
+        return self.removal == _ERASE_RECORD
+
+    @property
     def pk(self) -> int:
         return int(self.subject.partition(":")[2])
 
@@ -79,69 +84,49 @@ class SearchMatch:
 def search_by_name(
     name: str, *, body: Body | None = None, since: date | None = None, until: date | None = None
 ) -> list[SearchMatch]:
-    """Return every row whose current or past text contains the name, or that refers to a person of that name.
+    """Return every record whose current or past text has the name, or that refers to a person of that name.
 
-    Matching is normalised. Anyone who has or had the name is also searched for under their other names.
+    Anyone who has or had the name is also searched for under their other names.
     """
-    name = normalize_text(name).strip()
-    if not name:
+    if not is_searchable(name):
         return []
-    names_by_person = {
-        pk: {normalize_text(name).strip() for name in names} for pk, names in erasure_repeats.all_names().items()
-    }
-    persons = {pk for pk, names in names_by_person.items() if any(name in known_name for known_name in names)}
+    persons, names = find_people(name)
+    matchers = build_name_matchers({name, *names})
     references: References = {
         Person: persons,
         Membership: set(Membership.objects.filter(person__in=persons).values_list("pk", flat=True)),
     }
-    names = {name}.union(*(names_by_person[pk] for pk in persons)) - {normalize_text(ERASED)}
-    matching_texts = _texts(names)
-    numbers = by_kind(matching_texts)
+    period = (since or date.min, until or date.max)
+    in_rows: dict[str, list[Occurrence]] = defaultdict(list)
+    in_drafts: dict[str, list[Occurrence]] = defaultdict(list)
+    for subject, occurrence in governed.find_by_subject(matchers):
+        is_draft = subject.startswith("edition:") and occurrence.cell.model not in (Edition, LedgerPayload)
+        (in_drafts if is_draft else in_rows)[subject].append(occurrence)
+    numbers = by_kind(in_rows)
+
     matches = []
     for model in ledger_registry.recorded_models():
         for row in _rows(model, numbers.get(str(model._meta.model_name), []), references, body):
-            if line := _build_match(row, matching_texts.get(subject_of(row), {}), references, since, until):
-                matches.append(_quote_snapshot(line, row, names) if isinstance(row, Pin) else line)
-    period = (since or date.min, until or date.max)
-    matches += _consultation_matches(numbers, body, period)
-    matches += _submitted_update_matches(numbers.get("submittedupdate", ()), persons, body, period)
-    matches += _page_text_matches(names, body, period)
-    matches += _page_comment_matches(names, persons, body, period)
-    matches = [_add_removal(match) for match in matches]
+            if match := _build_match(row, in_rows.get(subject_of(row), []), references, since, until):
+                matches.append(match)
+    matches += _find_consultations(numbers, body, period)
+    matches += _find_submitted_updates(numbers.get("submittedupdate", ()), persons, body, period)
+    for edition in _rows_for_body(Edition, body).filter(pk__in=by_kind(in_drafts).get("edition", ())):
+        matches += _quote_draft(edition, in_drafts[subject_of(edition)], period)
+    matches += _find_page_comments_by(persons, matchers, body, period)
     for find_matches in hooks.get_hooks(SEARCH_HOOK):
-        matches += find_matches(names, period)
+        matches += find_matches(matchers, period)
     return matches
 
 
-def _quote_snapshot(match: SearchMatch, pin: Pin, names: Collection[str]) -> SearchMatch:
-    """Add the authors, and quote the paragraphs that have a name in place of the stored JSON and HTML."""
-
-    def has_name(text: str) -> bool:
-        return any(name in searchable_text(text) for name in names)
-
-    match = replace(match, author=", ".join(map(str, pin.authors.all())) or str(pin.pinned_by or ""))
-    paragraphs = list(filter(has_name, [pin.title, *extract_paragraphs(pin.html)]))
-    if not paragraphs:
-        # A link's URL or a file's name is not in the visible text.
-        stored = [json.loads(text) for text in (pin.content, pin.manifest) if text.startswith("{")]
-        paragraphs = list(dict.fromkeys(filter(has_name, page_text.iter_paragraphs(stored))))
-    if paragraphs:
-        return replace(match, says=f"in “{pin}”: {' … '.join(paragraphs)}")
-    if any(map(has_name, (pin.html, pin.content, pin.manifest))):
-        return replace(match, says=f"in the formatting of “{pin}”, such as a link’s title")
-    return match
-
-
-def _add_removal(match: SearchMatch) -> SearchMatch:
-    if match.kind == "page comment":
-        url = reverse("governance_admin:page-comments", args=[match.pk])
-        removal = "Open it and select “Erase selected comments”."
-    else:
-        url = reverse("governance_admin:record", args=[match.model_name, match.pk])
-        removal = "Open it, redact it if it is public, and select “Request erasure”."
-    if match.kind == "draft":
-        removal = "Ask the lead officer to change the draft. Erase any version that was circulated or submitted."
-    return replace(match, url=url, removal=removal)
+@unredacted()
+def find_people(name: str) -> tuple[set[int], set[str]]:
+    """Return the IDs of the people in governance who have or had the name, and their other names."""
+    (matcher,) = build_name_matchers([name])
+    known = {*Person._base_manager.values_list("id", "name"), *Person.history.values_list("id", "name")}
+    persons = {pk for pk, known_name in known if matcher.is_in(known_name)}
+    names = {known_name for pk, known_name in known if pk in persons and not matcher.is_in(known_name)}
+    return persons, names - {ERASED}
 
 
 def files(
@@ -153,14 +138,51 @@ def files(
     return list({file.sha256: file for file in stored if subject_of(file) in entered and file.name != ERASED}.values())
 
 
-def _consultation_matches(
-    numbers: Mapping[str, Collection[int]], body: Body | None, period: tuple[date, date]
+def _to_match(row: Model, kind: str, entered: str, says: str, author: str = "") -> SearchMatch:
+    url = reverse("governance_admin:record", args=[row._meta.model_name, row.pk])
+    return SearchMatch(subject_of(row), kind, entered, says, url, _ERASE_RECORD, author)
+
+
+def _build_match(
+    row: Model, occurrences: Sequence[Occurrence], references: References, since: date | None, until: date | None
+) -> SearchMatch | None:
+    last = entries(subject=subject_of(row), since=since, until=until).first()
+    if last is None and (since or until):
+        return None
+    kind = str(row._meta.verbose_name)
+    entered = last.at if last else ""
+    if isinstance(row, Pin) and occurrences:
+        paragraphs = dict.fromkeys(occurrence.paragraph for occurrence in occurrences)
+        author = ", ".join(map(str, row.authors.all())) or str(row.pinned_by or "")
+        return _to_match(row, kind, entered, f"in “{row}”: {' … '.join(paragraphs)}", author)
+
+    names = RelatedNames([(type(row), serialize_unredacted(row))])
+    parts = []
+    for field in row._meta.concrete_fields:
+        value = getattr(row, field.attname)
+        if isinstance(field, ForeignKey) and value in references.get(field.related_model, ()):
+            parts.append(f"{field.verbose_name}: {display_value(field, value, names)}")
+    labels: dict[str, str] = {}
+    for occurrence in occurrences:
+        labels.setdefault(occurrence.paragraph, _label(occurrence, row))
+    parts += [f"{label}: {paragraph}" for paragraph, label in labels.items()]
+    return _to_match(row, kind, entered, "; ".join(parts))
+
+
+def _label(occurrence: Occurrence, row: Model) -> str:
+    if type(occurrence.cell.row) is type(row):
+        return str(occurrence.cell.field.verbose_name)
+    return "why it was changed" if occurrence.key == "why" else _EARLIER
+
+
+def _find_consultations(
+    numbers: Mapping[str, Collection[int]], body: Body | None, period: Period
 ) -> Iterator[SearchMatch]:
     """Yield the matching reviewers and comments, and all that they wrote and were answered. The ledger dates none of them."""
     reviewers = numbers.get("reviewer", ())
     for row in _rows_for_body(Reviewer, body).filter(pk__in=reviewers, invited_on__range=period):
         says = f"name: {row.name}; email: {row.email or 'none'}; asked to comment on: {row.consultation}"
-        yield SearchMatch(subject_of(row), "reviewer", row.invited_on.isoformat(), says)
+        yield _to_match(row, "reviewer", row.invited_on.isoformat(), says)
     comments = _rows_for_body(ConsultationComment, body).filter(
         Q(pk__in=numbers.get("consultationcomment", ())) | Q(reviewer__in=reviewers), received_on__range=period
     )
@@ -169,11 +191,11 @@ def _consultation_matches(
         for theme in row.themes.all():
             if theme.response_type:
                 says += f"; answer: {theme.get_response_type_display()}: {theme.response}"
-        yield SearchMatch(subject_of(row), "consultation comment", row.received_on.isoformat(), says)
+        yield _to_match(row, "consultation comment", row.received_on.isoformat(), says)
 
 
-def _submitted_update_matches(
-    pks: Collection[int], persons: Collection[int], body: Body | None, period: tuple[date, date]
+def _find_submitted_updates(
+    pks: Collection[int], persons: Collection[int], body: Body | None, period: Period
 ) -> Iterator[SearchMatch]:
     """Yield the updates that mention the name or that the person sent. A private note is searched but not quoted."""
     updates = _rows_for_body(SubmittedUpdate, body).filter(Q(pk__in=pks) | Q(author__in=persons), dated__range=period)
@@ -181,102 +203,44 @@ def _submitted_update_matches(
         note = row.private_note and "ask the plan’s lead officer for it"
         parts = {"sent by": row.author, "progress": row.text, "returned": row.return_reason, "private note": note}
         says = "; ".join(f"{label}: {text}" for label, text in parts.items() if text)
-        yield SearchMatch(subject_of(row), "submitted update", row.dated.isoformat(), says)
+        yield _to_match(row, "submitted update", row.dated.isoformat(), says)
 
 
-def _texts(names: Collection[str]) -> dict[str, dict[str, str]]:
-    """Map each subject to its current, historical and payload text that contains a name, with a label for each."""
-    matches: dict[str, dict[str, str]] = defaultdict(dict)
-
-    def add_match(subject: str, text: str | None, where: str) -> None:
-        if text and text not in matches.get(subject, ()) and any(name in searchable_text(text) for name in names):
-            matches[subject][text] = where
-
-    for subject, row in erasure_repeats.texts_of_rows():
-        for text in row:
-            add_match(subject, text, _EARLIER)
-    for subject, payload in erasure_repeats.payloads():
-        if any(name in searchable_text(erasure_repeats.unescape_payload(payload)) for name in names):
-            for text, where in _payload_texts(subject, json.loads(payload)):
-                add_match(subject, text, where)
-    return matches
-
-
-def _get_other_bodies_pages(body: Body | None) -> set[int | None]:
-    return set(Edition._base_manager.exclude(pk__in=_rows_for_body(Edition, body)).values_list("page", flat=True))
-
-
-def _page_text_matches(names: Collection[str], body: Body | None, period: tuple[date, date]) -> Iterator[SearchMatch]:
-    """Yield each paragraph of a draft that contains one of the names, once however often it was saved."""
-    editions = dict(Edition._base_manager.exclude(page=None).values_list("page", "pk"))
-    has_name = cache(lambda paragraph: any(name in searchable_text(paragraph) for name in names))
-    found: dict[tuple[int, str], list[page_text.PageVersion]] = defaultdict(list)
-    for version in page_text.iter_versions(editions.keys() - _get_other_bodies_pages(body)):
-        for paragraph in filter(has_name, version.paragraphs):
-            found[version.page_id, paragraph].append(version)
-    for (page_id, paragraph), versions in found.items():
-        days = [timezone.localdate(version.saved_at) for version in versions if version.saved_at]
-        if not days or any(period[0] <= day <= period[1] for day in days):
-            yield _build_page_match(versions, paragraph, editions[page_id])
-
-
-def _build_page_match(versions: list[page_text.PageVersion], paragraph: str, edition_id: int) -> SearchMatch:
-    """Credit the paragraph to the first version that had it. Whoever saved a later one only left it there."""
-    revisions = Revision.objects.filter(pk__in=[version.revision_id for version in versions])
-    first = revisions.select_related("user").defer("content").order_by("pk").first()
-    saved_at = first.created_at if first else versions[0].saved_at
-    where = "in" if any(version.is_current for version in versions) else f"{_EARLIER} of"
-    return SearchMatch(
-        f"edition:{edition_id}",
-        "draft",
-        format_timestamp(saved_at) if saved_at else "",
-        f"{where} “{versions[0].title}”: {paragraph}",
-        author=name_user(first.user if first else None),
-    )
-
-
-def _page_comment_matches(
-    names: Collection[str], persons: Collection[int], body: Body | None, period: tuple[date, date]
-) -> Iterator[SearchMatch]:
-    """Yield the page editor's comments that contain one of the names, or that someone of that name wrote."""
-    accounts = set(Person.history.filter(id__in=persons).values_list("user_id", flat=True)) - {None}
-    other_pages = _get_other_bodies_pages(body)
-    for comment in page_comments.find_comments():
-        if comment.page_id in other_pages or not period[0] <= timezone.localdate(comment.at) <= period[1]:
+def _quote_draft(edition: Edition, occurrences: Iterable[Occurrence], period: Period) -> Iterator[SearchMatch]:
+    """Yield each paragraph once, credited to the first version that had it. Later ones only left it there."""
+    page: Any = edition.page
+    by_paragraph: dict[str, list[Any]] = defaultdict(list)
+    for occurrence in occurrences:
+        by_paragraph[occurrence.paragraph].append(occurrence.cell.row)
+    for paragraph, rows in by_paragraph.items():
+        revisions = sorted((row for row in rows if isinstance(row, Revision)), key=lambda revision: revision.pk)
+        moments = [revision.created_at for revision in revisions] or [page.latest_revision_created_at or timezone.now()]
+        if not any(period[0] <= timezone.localdate(moment) <= period[1] for moment in moments):
             continue
-        says = f"{comment.author}: {comment.text}"
-        if comment.author_id in accounts or any(name in searchable_text(says) for name in names):
+        is_current = any(revision.pk in (page.latest_revision_id, page.live_revision_id) for revision in revisions)
+        is_current = is_current or (page.live and any(isinstance(row, Page) for row in rows))
+        where = "in" if is_current or not revisions else f"{_EARLIER} of"
+        author = name_user(revisions[0].user if revisions else None)
+        says = f"{where} “{page.draft_title}”: {paragraph}"
+        yield _to_match(edition, "draft", format_timestamp(moments[0]), says, author)
+
+
+def _find_page_comments_by(
+    persons: Collection[int], matchers: Sequence[TextMatcher], body: Body | None, period: Period
+) -> Iterator[SearchMatch]:
+    """Yield the page editor's comments that someone of that name wrote."""
+    accounts = set(Person.history.filter(id__in=persons).values_list("user_id", flat=True)) - {None}
+    editions = Edition._base_manager.exclude(pk__in=_rows_for_body(Edition, body))
+    other_pages = set(editions.values_list("page", flat=True))
+    for comment in page_comments.find_comments():
+        is_theirs = comment.author_id in accounts or any(matcher.is_in(comment.author) for matcher in matchers)
+        is_in_period = period[0] <= timezone.localdate(comment.at) <= period[1]
+        if is_theirs and is_in_period and comment.page_id not in other_pages:
+            says = f"comment by {comment.author}: {comment.text}"
+            removal = "Search for the words to erase. The author’s name comes from their account."
             yield SearchMatch(
-                f"page:{comment.page_id}", "page comment", format_timestamp(comment.at), f"comment by {says}"
+                f"page:{comment.page_id}", "page comment", format_timestamp(comment.at), says, removal=removal
             )
-
-
-def _payload_texts(subject: str, payload: dict[str, Any]) -> Iterator[tuple[str, str]]:
-    """Yield (text, label) for the free text in a payload.
-
-    Salts, digests and codes are skipped, because a short name would match many of them by chance.
-    """
-    kind = subject.partition(":")[0]
-    row = payload.get("row", {})
-    for column in text_columns(ledger_registry.get_model(kind)):
-        if isinstance(text := row.get(column), str):  # long text is stored as a digest
-            yield text, _EARLIER
-    for column in KINDS[kind].computed:
-        for text in iter_strings(row.get(column)):
-            yield text, column
-    yield payload.get("why", ""), _WHY
-
-
-def iter_strings(value: Any) -> Iterator[str]:
-    """Yield every string in a JSON value."""
-    if isinstance(value, str):
-        yield value
-    elif isinstance(value, dict):
-        for nested in value.values():
-            yield from iter_strings(nested)
-    elif isinstance(value, list):
-        for nested in value:
-            yield from iter_strings(nested)
 
 
 def _rows_for_body(model: type[Model], body: Body | None) -> QuerySet:
@@ -299,23 +263,3 @@ def _rows(model: type[Model], numbers: Collection[int], references: References, 
         if isinstance(field, ForeignKey) and field.related_model in references:
             named |= Q(**{f"{field.name}__in": references[field.related_model]})
     return _rows_for_body(model, body).filter(named)
-
-
-def _build_match(
-    row: Model, matching_texts: Mapping[str, str], references: References, since: date | None, until: date | None
-) -> SearchMatch | None:
-    last = entries(subject=subject_of(row), since=since, until=until).first()
-    if last is None and (since or until):
-        return None
-    names = RelatedNames([(type(row), serialize_unredacted(row))])
-    current = [(field, getattr(row, field.attname)) for field in row._meta.concrete_fields]
-    columns = [
-        f"{field.verbose_name}: {display_value(field, value, names)}"
-        for field, value in current
-        if value
-        in (references.get(field.related_model, ()) if isinstance(field, ForeignKey) else tuple(matching_texts))
-    ]
-    before = [f"{where}: {text}" for text, where in matching_texts.items() if text not in dict(current).values()]
-    return SearchMatch(
-        subject_of(row), str(row._meta.verbose_name), last.at if last else "", "; ".join(columns + before)
-    )

@@ -18,6 +18,9 @@ BY_PROVIDER = "By the provider"
 DATES_CHECKED = "Dates compared with the description"
 # An answer in Check times. It lasts only while the source's words do, so it does not hold back an import.
 TIMES_CHECKED = "Times checked"
+# An erasure rewrites the history, so its entry names the field instead of showing a change.
+ERASED_REASON = "Personal details erased"
+_ERASED_FIELD = f"{ERASED_REASON} from "
 # Marks a whole relation (schedules, prices and so on) as edited by a person.
 WHOLE = "*"
 EMPTY_VALUES: tuple[Any, ...] = (None, "", [], {})
@@ -32,6 +35,10 @@ def bulk_change_reason(plan: int, *, undone: bool = False) -> str:
     """Return the history change reason for a bulk action or edited spreadsheet. Both count as a person's edit."""
     reason = f"Bulk change {plan}"
     return _BULK_UNDONE + reason if undone else reason
+
+
+def erased_change_reason(field: str) -> str:
+    return f"{_ERASED_FIELD}{field}"
 
 
 def get_manually_cancelled_dates(schedule: Schedule) -> set[str]:
@@ -82,12 +89,7 @@ def get_manually_edited_fields(
             edited[key] = set()
             replaced[key] = set()
             before = None
-        if before is None:
-            changed = {name for name in names if entry[name] not in EMPTY_VALUES}
-        elif entry["history_type"] == "-":
-            changed = set(names)
-        else:
-            changed = {name for name in names if entry[name] != before[name]}
+        changed = _find_changed_fields(entry, before, names)
         changed = {WHOLE} if whole and changed else changed
         change_reason = reason or ""
         if change_reason.startswith(UNDONE):
@@ -98,6 +100,17 @@ def get_manually_edited_fields(
             replaced[key] |= edited[key] & changed
             edited[key] -= changed
     return dict(edited)
+
+
+def _find_changed_fields(entry: dict[str, Any], before: dict[str, Any] | None, names: list[str]) -> set[str]:
+    reason = entry["history_change_reason"] or ""
+    if reason.startswith(_ERASED_FIELD):
+        return {reason.removeprefix(_ERASED_FIELD)}
+    if before is None:
+        return {name for name in names if entry[name] not in EMPTY_VALUES}
+    if entry["history_type"] == "-":
+        return set(names)
+    return {name for name in names if entry[name] != before[name]}
 
 
 def _is_by_person(change_reason: str, user_id: int | None) -> bool:

@@ -1,37 +1,45 @@
-"""Erase a name, a listing's contact or a family's comment from outside governance. One officer is enough."""
+"""Erase the mentions of a name that an officer ticked, or a family's comment. Outside governance, one officer is enough."""
 
-from collections.abc import Collection
-from typing import Any
+from collections.abc import Collection, Sequence
+from typing import Any, NamedTuple
 
 from django.db import transaction
 from django.db.models import Q
-from django.utils import timezone
 from wagtail.documents.models import Document
 from wagtail.images.models import Image
 from wagtail.log_actions import LogActionRegistry, LogFormatter, log
 from wagtail.models import Page
 
-from cms.integrations.personal_data.changes import find_changes
-from cms.integrations.personal_data.contacts import ContactVersion, list_versions
-from cms.integrations.personal_data.eraser import Eraser, find_contacts_named, is_searchable
-from cms.integrations.personal_data.files import delete_imported_file, find_imported_files
-from cms.integrations.personal_data.places import Places, get_noun, split_place
+from cms.integrations.personal_data import past
+from cms.integrations.personal_data.addresses import NewAddresses
+from cms.integrations.personal_data.contact_removal import delete_contacts
+from cms.integrations.personal_data.files import delete_imported_file
+from cms.integrations.personal_data.mentions import ContactMention, FileMention, SiteSearch
+from cms.integrations.personal_data.places import is_directory_place, split_place, to_label
 from cms.integrations.personal_data.rules import get_readable_comments
-from cms.integrations.personal_data.writing import write_changes
+from cms.integrations.personal_data.writing import sign, write_occurrences
 from governance.exceptions import raise_if_errors
 from governance.models import Person
-from governance.privacy.actions.erase import validate_officer
-from governance.privacy.erasure.stored_text import clean_up_after_commit
+from governance.privacy.actions.erase import request_name_erasure, validate_officer
+from governance.privacy.erasure import governed
+from governance.privacy.erasure.leftovers import finish_erasure
+from governance.privacy.erasure.mentions import Mention, build_name_matchers
+from governance.privacy.erasure.occurrences import Occurrence
+from governance.privacy.subject_access import find_people
 from localoffer.feedback.actions import submit
 from localoffer.imports.actions.consent import record_consent_changes
-from localoffer.models import Comment, Contact, Patch, PatchRow, Phone, RowState, Service, ServiceSlug
-from localoffer.providers.actions import changes as change_requests
+from localoffer.models import Comment, Service
 from signpost.errors import ErrorDetail
 
-_CONTACT_LOG_ACTION = "cms.erase_contact"
 _COMMENT_LOG_ACTION = "cms.erase_comment"
 _NAME_LOG_ACTION = "cms.erase_name"
-_REASON = "Personal details erased"
+
+
+class Outcome(NamedTuple):
+    """How many mentions were erased, and how many await a second officer."""
+
+    erased: int
+    requested: int
 
 
 class _ErasureFormatter(LogFormatter):
@@ -41,7 +49,8 @@ class _ErasureFormatter(LogFormatter):
 
 
 def register_log_actions(actions: LogActionRegistry) -> None:
-    @actions.register_action(_CONTACT_LOG_ACTION)
+    # Stored entries have this action, though nothing writes it.
+    @actions.register_action("cms.erase_contact")
     class ContactFormatter(_ErasureFormatter):
         label = "Erase contact"
         message = "Erased a listing’s contact"
@@ -52,6 +61,10 @@ def register_log_actions(actions: LogActionRegistry) -> None:
         message = "Erased a name"
 
     actions.register_action(_COMMENT_LOG_ACTION, "Erase Local Offer comment", "Erased")
+    actions.register_action(
+        past.CHECK_NEEDED_ACTION, "Ask for a check of past erasures", "Asked for a check of past erasures"
+    )
+    actions.register_action(past.CHECKED_ACTION, "Confirm past erasures", "Searched again for past erasures’ names")
 
 
 @transaction.atomic
@@ -62,108 +75,72 @@ def erase_comment(*, comment: Comment, by: Person) -> Comment:
         raise_if_errors([ErrorDetail("A moderator must deal with this comment first.", code="moderator_required")])
     submit.withdraw(comment=comment)
     log(instance=comment, action=_COMMENT_LOG_ACTION, user=by.user, title=f"Comment {comment.pk}")
-    transaction.on_commit(lambda: clean_up_after_commit(set()))
+    finish_erasure()
     return comment
 
 
-@transaction.atomic
-def erase_contact(*, names: Collection[str], places: Collection[str], by: Person) -> int:
-    """Erase a person from these places, and return how many versions of the contact there were.
+def find_mentions(name: str) -> list[Mention]:
+    """Return every mention of the name, inside and outside governance."""
+    names = _list_names(name)
+    return [*SiteSearch(build_name_matchers(names)).find_mentions(), *governed.find_mentions(names)]
 
-    `names` are values of `ContactVersion.person`. Raises ActionError.
-    """
-    raise_if_errors(validate_officer(by))
-    all_places = Places()
-    versions = [version for version in list_versions(all_places) if version.person in names and version.place in places]
-    if not versions:
-        raise_if_errors([ErrorDetail("Select a listing that has this contact.", code="nothing_selected")])
-    _erase(Eraser(versions), versions, places, all_places, by, _CONTACT_LOG_ACTION)
-    return len(versions)
+
+def _list_names(name: str) -> list[str]:
+    _, other_names = find_people(name)
+    return [name, *sorted(other_names)]
 
 
 @transaction.atomic
-def erase_name(*, name: str, places: Collection[str], by: Person) -> int:
-    """Erase a name from these places, along with any contact there who has it. Return the number of places.
+def erase_name(*, name: str, mentions: Collection[str], by: Person, basis: str = "", reason: str = "") -> Outcome:
+    """Erase the mentions that have these keys. Governed ones become a request, which needs `basis` and `reason`.
 
     Raises ActionError.
     """
     raise_if_errors(validate_officer(by))
-    if not is_searchable(name):
-        raise_if_errors([ErrorDetail("Enter the name to erase.", code="name_required")])
-    if not places:
-        raise_if_errors([ErrorDetail("Select the records to erase the name from.", code="nothing_selected")])
-    all_places = Places()
-    versions = [version for version in find_contacts_named(name, list_versions(all_places)) if version.place in places]
-    _erase(Eraser(versions, [name]), versions, places, all_places, by, _NAME_LOG_ACTION)
-    return len(places)
+    if not mentions:
+        raise_if_errors([ErrorDetail("Tick the mentions to erase.", code="nothing_selected")])
+    names = _list_names(name)
+    search = SiteSearch(build_name_matchers(names))
+    ticked = [mention for mention in search.find_mentions() if mention.key in mentions and not mention.advice]
+    # The request refuses any key that it does not know either.
+    requested = set(mentions) - {mention.key for mention in ticked}
+    if requested:
+        request_name_erasure(names=names, mentions=requested, basis=basis, reason=reason, by=by)
+    if ticked:
+        _erase(search, ticked, by)
+    return Outcome(len(ticked), len(requested))
 
 
-def _erase(
-    eraser: Eraser,
-    versions: Collection[ContactVersion],
-    places: Collection[str],
-    all_places: Places,
-    by: Person,
-    action: str,
-) -> None:
-    _delete_contacts(versions, by)
-    _withdraw_changes(_get_pks(versions, "patchrow"))
-    files = {place: path for place, path in find_imported_files(eraser).items() if place in places}
-    for path in files.values():
-        delete_imported_file(path)
-    changes = [change for change in find_changes(eraser, all_places) if change.place in places]
-    write_changes(changes)
-    Phone.objects.filter(number="").delete()
-    Phone.history.filter(number="").update(history_type="-")
-    _replace_slugs(eraser, places, all_places)
-    changed = {*(version.place for version in versions), *(change.place for change in changes)}
-    listings = set(filter(all_places.is_in_directory, changed))
+def _erase(search: SiteSearch, mentions: Sequence[Mention], by: Person) -> None:
+    files = [mention for mention in mentions if isinstance(mention, FileMention)]
+    for file in files:
+        delete_imported_file(file.path)
+    occurrences = [occurrence for mention in mentions for occurrence in mention.occurrences]
+    versions = [version for mention in mentions if isinstance(mention, ContactMention) for version in mention.versions]
+    if versions:
+        delete_contacts(versions, search.places, by)
+        occurrences = _find_again(search, {mention.key for mention in mentions})
+    places = {mention.record.key for mention in mentions if mention not in files}
+    places.update(search.places.locate_cell(occurrence.cell) for occurrence in occurrences)
+    write_occurrences(occurrences, by)
+
+    listings = set(filter(is_directory_place, places))
     _record_changes(listings, by)
-    records = [f"listing, organisation or venue {key}" for key in sorted(listings)]
-    for model, pk in map(split_place, sorted(changed - listings)):
-        records.append(f"{get_noun(model)} {pk}" if pk else str(model._meta.verbose_name_plural).lower())
+    for model, pk in map(split_place, sorted(places - listings)):
         if model in (Page, Image, Document) and (row := model.objects.filter(pk=pk).first()):
-            log(instance=row, action=action, user=by.user)
-    # So that it can be repeated after a restore. It names no one.
-    log(instance=by, action=action, user=by.user, data={"records": records + ["an imported file"] * len(files)})
+            log(instance=row, action=_NAME_LOG_ACTION, user=by.user)
+    # So that it can be checked, or repeated after a restore. It names no one.
+    records = [*map(to_label, sorted(places)), *["an imported file"] * len(files)]
+    log(instance=by, action=_NAME_LOG_ACTION, user=by.user, data={"records": records})
+    finish_erasure()
 
 
-def _get_pks(versions: Collection[ContactVersion], kind: str) -> list[int]:
-    return [version.pk for version in versions if version.kind == kind]
-
-
-def _delete_contacts(versions: Collection[ContactVersion], by: Person) -> None:
-    """Turn each past version into an empty deletion, so that restoring a listing leaves the contact out."""
-    history_ids = _get_pks(versions, "historicalcontact")
-    for contact in Contact.objects.filter(pk__in=_get_pks(versions, "contact")):
-        history = Contact.history.filter(id=contact.pk)
-        _sign(contact, by).delete()
-        history_ids.append(history.latest("history_id").pk)
-    Contact.history.filter(pk__in=history_ids).update(
-        history_type="-", name="", title="", email="", phone="", agreed_on=None, agreed_with=""
-    )
-
-
-def _withdraw_changes(row_ids: Collection[int]) -> None:
-    """Withdraw providers' requests to publish the contact. Their other changes still await review."""
-    rows = PatchRow.objects.filter(pk__in=row_ids)
-    rows.filter(state=RowState.DRAFT).delete()
-    rows.filter(state=RowState.WAITING).update(state=RowState.WITHDRAWN, decided_at=timezone.now())
-    for patch in Patch.objects.waiting().filter(rows__in=rows).exclude(rows__state=RowState.WAITING):
-        change_requests.withdraw(patch=patch)
-
-
-def _replace_slugs(eraser: Eraser, places: Collection[str], all_places: Places) -> None:
-    """Give a new URL to a listing that was named after the person. The old one stops working."""
-    for row in ServiceSlug.objects.values():
-        if not eraser.is_in_url(row["slug"]) or all_places.locate(ServiceSlug, row) not in places:
-            continue
-        key = row["service_id"]
-        name = Service.objects.filter(pk=key).values_list("name", flat=True).first()
-        ServiceSlug.objects.filter(slug=row["slug"]).delete()
-        slug = ServiceSlug.take([(key, name or "")])[key]
-        Service.objects.filter(slug=row["slug"]).update(slug=slug)
-        Service.history.filter(slug=row["slug"]).update(slug=slug)
+def _find_again(search: SiteSearch, keys: Collection[str]) -> list[Occurrence]:
+    """Deleting a contact rewrites the cells that held it, so the positions in them have changed."""
+    occurrences = search.find_occurrences()
+    addresses = NewAddresses(occurrences, search.places)
+    mentions = (search.classify(occurrence, addresses) for occurrence in occurrences)
+    return [occurrence for mention in mentions if mention.key in keys for occurrence in mention.occurrences]
 
 
 def _record_changes(keys: Collection[str], by: Person) -> None:
@@ -171,11 +148,5 @@ def _record_changes(keys: Collection[str], by: Person) -> None:
     affected = Q(pk__in=keys) | Q(organization__in=keys) | Q(places__location__in=keys)
     listings = list(Service.objects.filter(affected).distinct())
     for listing in listings:
-        _sign(listing, by).save()
+        sign(listing, by).save()
     record_consent_changes([listing.pk for listing in listings])
-
-
-def _sign(row: Any, by: Person) -> Any:
-    row._history_user = by.user
-    row._change_reason = _REASON
-    return row

@@ -8,8 +8,8 @@ from django.conf import settings
 from django.core import checks
 from django.db import models
 
-from cms.integrations.personal_data.registry import get_current_model
 from cms.integrations.personal_data.rules import FILES
+from governance.privacy.erasure.cells import get_current_model
 
 _HINT = "Add its reader, or the reason that it needs none, to FILES in cms/integrations/personal_data/rules.py."
 

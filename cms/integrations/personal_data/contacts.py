@@ -29,8 +29,6 @@ class ContactVersion:
     place: str
     saved_on: date
     values: Mapping[str, Any]
-    # A row of an import can hold several contacts.
-    position: int = 0
 
     @cached_property
     def person(self) -> str:
@@ -94,8 +92,8 @@ def _iter_versions(places: Places) -> Iterator[ContactVersion]:
                 yield ContactVersion("claim", row["id"], places.locate(Claim, row), row["received_on"], values)
     for row in PlanRow.objects.filter(outcome="").values("id", "service_id", "row", "plan__made_at").iterator():
         saved_on = timezone.localdate(row["plan__made_at"])
-        for position, values in enumerate(_iter_source_contacts(row["row"])):
-            yield ContactVersion("planrow", row["id"], places.locate(PlanRow, row), saved_on, values, position)
+        for values in _iter_source_contacts(row["row"]):
+            yield ContactVersion("planrow", row["id"], places.locate(PlanRow, row), saved_on, values)
 
 
 def _iter_source_contacts(source: Any) -> Iterator[dict[str, str]]:

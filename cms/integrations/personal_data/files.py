@@ -3,85 +3,66 @@
 import hashlib
 import zipfile
 import zlib
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from datetime import date
-from functools import partial
 from io import BytesIO
 from pathlib import Path
 
 from django.conf import settings
-from django.db import transaction
 from django.utils import timezone
 
 from cms.integrations.kept_files import selectors as kept_files
-from cms.integrations.personal_data.eraser import Eraser
-from cms.integrations.personal_data.registry import squash
 from cms.models import FileText, SiteImport
 from cms.site_import import stored_copies
 from governance.core.files.text import read_file_text
 from governance.core.ledger.serializers import subject_of
-from governance.privacy.hiding.matching import normalize_text
-from governance.privacy.subject_access import SearchMatch
+from governance.privacy.erasure.leftovers import queue_deletion
+from governance.privacy.erasure.occurrences import may_mention
+from governance.privacy.hiding.matching import TextMatcher
+from governance.privacy.subject_access import Period, SearchMatch
 from governance.ui.record_urls import get_record_url
 from localoffer.models import ImportPlan
 from signpost.inputs.text import decode_html
 
-IMPORTED_FILE = "A file that was uploaded for an import"
-_CONTEXT_WORDS = 12
+_CONTEXT_LENGTH = 80
 # Pictures and PDFs are compressed in ways that only their own readers know.
 _UNREADABLE = (".jpg", ".jpeg", ".png", ".gif", ".webp", ".pdf", ".mp4", ".woff", ".woff2")
 _MAX_MEMBER_BYTES = 50_000_000
 
 
-def quote_mentions(text: str, names: Collection[str]) -> list[str]:
+def _quote_mentions(text: str, matchers: Sequence[TextMatcher]) -> str:
     """Return each mention of the names, with the words around it."""
-    words = text.split()
-    normalized = [normalize_text(word) for word in words]
-    longest = max(len(name.split()) for name in names)
     quotes = []
-    end = 0
-    for start in range(len(words)):
-        phrase = " ".join(normalized[start : start + longest])
-        if start + longest > end and any(name in phrase for name in names):
-            end = start + longest + _CONTEXT_WORDS
-            quotes.append(" ".join(words[max(0, start - _CONTEXT_WORDS) : end]))
-    return quotes
+    for start, end in sorted(span for matcher in matchers for span in matcher.find(text)):
+        quotes.append(" ".join(text[max(0, start - _CONTEXT_LENGTH) : end + _CONTEXT_LENGTH].split()))
+    return " … ".join(dict.fromkeys(quotes))
 
 
-def mentions(text: str, names: Collection[str]) -> bool:
-    normalized = normalize_text(text)
-    return any(name in normalized for name in names)
-
-
-def find_imported_files(eraser: Eraser) -> dict[str, Path]:
+def find_imported_files(matchers: Sequence[TextMatcher]) -> dict[str, Path]:
     """Return the spreadsheets and copies of old websites that have one of the names, by place."""
     found = {}
     for path in sorted(Path(settings.DATA_DIR, "imports").rglob("*")):
-        if path.is_file() and _has_name(path, eraser):
+        if path.is_file() and _has_name(path, matchers):
             key = hashlib.sha256(path.relative_to(settings.DATA_DIR).as_posix().encode()).hexdigest()
             found[f"upload-{key[:16]}"] = path
     return found
 
 
 def delete_imported_file(path: Path) -> None:
-    """Delete the file on commit. Its import carries on as if the file had expired."""
+    """Queue the file's deletion. Its import carries on as if the file had expired."""
     for site_import in SiteImport.objects.filter(has_copy=True):
         if stored_copies.get_upload_path(site_import) == path:
             SiteImport.objects.filter(pk=site_import.pk).update(has_copy=False)
     for plan in ImportPlan.objects.exclude(file=""):
         if Path(plan.file.path) == path:
             ImportPlan.objects.filter(pk=plan.pk).update(file="")
-    transaction.on_commit(partial(path.unlink, missing_ok=True))
+    queue_deletion([path])
 
 
-def _has_name(path: Path, eraser: Eraser) -> bool:
+def _has_name(path: Path, matchers: Sequence[TextMatcher]) -> bool:
     # An import refuses a damaged or encrypted archive, and may finish with its file at any moment.
     with suppress(zipfile.BadZipFile, zlib.error, RuntimeError, FileNotFoundError):
-        for text in _read(path):
-            squashed = squash(text)
-            if any(clue in squashed for clue in eraser.clues) and (eraser.has_name(text) or eraser.is_in_url(text)):
-                return True
+        return any(may_mention(matchers, text) for text in _read(path))
     return False
 
 
@@ -97,23 +78,23 @@ def _read(source: Path | BytesIO, *, may_unpack: bool = True) -> Iterator[str]:
         yield decode_html(source.read_bytes() if isinstance(source, Path) else source.getvalue())
 
 
-def find_library_files(names: Collection[str], period: tuple[date, date]) -> Iterator[SearchMatch]:
+def find_library_files(matchers: Sequence[TextMatcher], period: Period) -> Iterator[SearchMatch]:
     files = FileText.objects.select_related("document").order_by("pk")
     for stored in files.iterator(chunk_size=20):
         file = stored.document
         added_on = timezone.localdate(file.created_at)
-        if period[0] <= added_on <= period[1] and mentions(stored.text, names):
+        if period[0] <= added_on <= period[1] and (quotes := _quote_mentions(stored.text, matchers)):
             yield SearchMatch(
                 subject=f"file:{file.pk}",
                 kind="file",
                 entered=added_on.isoformat(),
-                says=f"in “{file.title}”: {' … '.join(quote_mentions(stored.text, names))}",
+                says=f"in “{file.title}”: {quotes}",
                 url=file.url,
                 removal="Ask an editor to replace or delete the file in Documents.",
             )
 
 
-def find_governance_files(names: Collection[str], period: tuple[date, date]) -> Iterator[SearchMatch]:
+def find_governance_files(matchers: Sequence[TextMatcher], period: Period) -> Iterator[SearchMatch]:
     """Yield one match for each file's content, however often it was uploaded."""
     files = kept_files.get_searchable_files().filter(kept_at__date__range=period).order_by("pk")
     by_hash = {file.sha256: file for file in files}
@@ -121,12 +102,12 @@ def find_governance_files(names: Collection[str], period: tuple[date, date]) -> 
         text = kept_files.get_text(file)
         if text is None:  # The results must be complete even if the worker is behind.
             text = read_file_text(file)
-        if text and mentions(text, names):
+        if text and (quotes := _quote_mentions(text, matchers)):
             yield SearchMatch(
                 subject=subject_of(file),
                 kind="file",
                 entered=timezone.localdate(file.kept_at).isoformat(),
-                says=f"in “{file.name}”: {' … '.join(quote_mentions(text, names))}",
+                says=f"in “{file.name}”: {quotes}",
                 url=get_record_url(file),
                 removal="Open it, redact it and select “Request erasure”. Ask whoever added it for a clean copy.",
             )

@@ -3,15 +3,16 @@
 from django.urls import path
 from wagtail import hooks
 
-from cms.integrations.personal_data import actions, admin, matches
+from cms.integrations.personal_data import actions, admin, matches, past
 from governance.privacy.subject_access import SEARCH_HOOK
 from signpost import features
 
 hooks.register(SEARCH_HOOK, matches.find_matches)
 hooks.register("register_log_actions", actions.register_log_actions)
+features.add_tasks(past.get_tasks)
 
 features.admin_urls.add(
-    path("erase/contact/<slug:kind>/<int:pk>/<int:position>/", admin.EraseContactView.as_view(), name="erase-contact"),
-    path("erase/name/<slug:place>/", admin.EraseNameView.as_view(), name="erase-name"),
+    path("erase/name/", admin.EraseNameView.as_view(), name="erase-name"),
+    path("erase/past/", admin.PastErasuresView.as_view(), name="past-erasures"),
     path("erase/comment/<int:pk>/", admin.EraseCommentView.as_view(), name="erase-comment"),
 )

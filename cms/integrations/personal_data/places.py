@@ -1,4 +1,4 @@
-"""Work out which record a stored row belongs to, even after a merge or deletion. An officer ticks whole records."""
+"""Work out which record a stored row belongs to, even after a merge or deletion."""
 
 from collections import defaultdict
 from collections.abc import Mapping
@@ -8,14 +8,25 @@ from uuid import UUID
 
 from django.apps import apps
 from django.contrib.contenttypes.models import ContentType
+from django.utils.text import capfirst
 from wagtail.documents.models import Document
 from wagtail.images.models import Image
-from wagtail.models import Comment, CommentReply, ModelLogEntry, Page, PageLogEntry, Revision, get_page_models
+from wagtail.models import ModelLogEntry, Page, PageLogEntry
 
-from cms.integrations.personal_data.registry import Cell, get_current_model
-from cms.integrations.personal_data.rules import Action, is_governed_type
 from governance.documents import attachments
-from localoffer.models import Location, Organization, Patch, PlanRow, RowKind, Service, ServiceAtLocation
+from governance.privacy.erasure.cells import Cell, get_current_model
+from governance.privacy.erasure.mentions import Record
+from localoffer.models import (
+    AnnualReport,
+    Comment,
+    Location,
+    Organization,
+    Patch,
+    PlanRow,
+    RowKind,
+    Service,
+    ServiceAtLocation,
+)
 from localoffer.models.services.merge import get_current_listing_id
 
 _OWNER_COLUMNS = (
@@ -30,8 +41,7 @@ _OWNER_COLUMNS = (
 )
 # A row that has one of these belongs with the row that it refers to.
 _PARENT_FIELDS = ("page", "redirect_page", "image", "document", "comment", "revision")
-# Two officers erase these with the governed page that they belong to.
-_GOVERNED_PARTS = (Revision, PageLogEntry, ModelLogEntry, Comment, CommentReply)
+_DIRECTORY_LABEL = "listing, organisation or venue "
 _NOUNS = {Page: "page", Image: "picture"}
 
 
@@ -51,6 +61,28 @@ def get_noun(model: Any) -> str:
     return _NOUNS.get(model) or str(model._meta.verbose_name).lower()
 
 
+def is_directory_place(place: str) -> bool:
+    return place.count("-") == str(UUID(int=0)).count("-")
+
+
+def to_subject(place: str) -> str:
+    """Return the reference that subject access results show, such as `page:3`."""
+    if is_directory_place(place):
+        return f"directory:{place}"
+    if place.startswith("upload-"):
+        return f"upload:{place}"
+    model, pk = split_place(place)
+    return f"{model._meta.model_name}:{pk or 'all'}"
+
+
+def to_label(place: str) -> str:
+    """Return the words by which the site's history names a place."""
+    if is_directory_place(place):
+        return f"{_DIRECTORY_LABEL}{place}"
+    model, pk = split_place(place)
+    return f"{get_noun(model)} {pk}" if pk else str(model._meta.verbose_name_plural).lower()
+
+
 class Places:
     """A place is the ID of a listing, organisation or venue, or else a key from `get_place()`.
 
@@ -58,17 +90,18 @@ class Places:
     """
 
     def __init__(self) -> None:
-        self._labels: dict[str, str] = {}
+        self._labels: dict[str, tuple[str, str]] = {}
+        self._records: dict[str, Record] = {}
         self._imported: set[tuple[Any, str]] = set()
         additions = PlanRow.objects.filter(kind=RowKind.ADD).exclude(service_id=None)
         for pk, name, source in additions.values_list("service_id", "name", "plan__source__name"):
-            self._add(pk, f"{name} (in an import)", source)
+            self._add(pk, (name, "Listing in an import"), source)
         owners: dict[str, Any] = {"listing": Service, "organisation": Organization, "venue": Location}
         for noun, model in owners.items():
             for pk, name, source in model.history.order_by("history_id").values_list("id", "name", "source"):
-                self._add(pk, f"{name} (deleted {noun})", source)
+                self._add(pk, (name, f"Deleted {noun}"), source)
             for pk, name, source in model.objects.values_list("pk", "name", "source"):
-                self._add(pk, f"{name} ({noun})", source)
+                self._add(pk, (name, noun.capitalize()), source)
         venues = dict(ServiceAtLocation.history.values_list("id", "service_id"))
         venues.update(ServiceAtLocation.objects.values_list("pk", "service_id"))
         self._listings: dict[str, dict[Any, Any]] = {
@@ -76,7 +109,7 @@ class Places:
             "patch_id": dict(Patch.objects.values_list("pk", "service_id")),
         }
 
-    def _add(self, pk: Any, label: str, source: str) -> None:
+    def _add(self, pk: Any, label: tuple[str, str], source: str) -> None:
         self._labels[str(pk)] = label
         if source:
             self._imported.add((pk, source))
@@ -88,9 +121,6 @@ class Places:
         for pk, source in self._imported:
             sources[str(get_current_listing_id(pk))].add(source)
         return sources
-
-    def is_in_directory(self, place: str) -> bool:
-        return place in self._labels
 
     def locate(self, model: Any, row: Mapping[str, Any]) -> str:
         """Return the place of a row, given as a mapping from its columns to their values."""
@@ -117,37 +147,52 @@ class Places:
         return ""
 
     def locate_cell(self, cell: Cell) -> str:
-        """A row that only refers to a governed page is its own place. Rows to delete are grouped by model."""
-        place = self.locate(cell.model, vars(cell.row))
-        own_place = get_place(cell.model, getattr(cell.row, "id", 0))
-        if place in self.governed and cell.model not in _GOVERNED_PARTS:
-            place = own_place
-        return get_place(cell.model, 0) if place == own_place and cell.rule.action is Action.DELETE else place
+        """A family's comment is a place of its own, and not part of the listing that it is about."""
+        if cell.model is Comment:
+            return get_place(Comment, cell.row.pk)
+        return self.locate(cell.model, vars(cell.row))
 
     @cached_property
     def governed(self) -> set[str]:
-        """The places that one officer cannot erase from: governed pages, even if deleted, and their files."""
-        types = list(filter(is_governed_type, get_page_models()))
-        entries = PageLogEntry.objects.filter(content_type__in=ContentType.objects.get_for_models(*types).values())
-        places = {get_place(Page, pk) for pk in entries.values_list("page_id", flat=True)}
-        for model in (Image, Document):
-            places.update(get_place(model, pk) for pk in attachments.get_ids_in_governed_pages(model))
-        return places
+        """The pictures and files of strategies and plans, which one officer cannot change."""
+        return {
+            get_place(model, pk) for model in (Image, Document) for pk in attachments.get_ids_in_governed_pages(model)
+        }
 
-    def describe(self, place: str) -> str:
-        if self.is_in_directory(place):
-            return self._labels[place]
-        model, pk = split_place(place)
-        if not pk:
-            return str(model._meta.verbose_name_plural).capitalize()
-        row = model._base_manager.filter(pk=pk).first()
-        if isinstance(row, Page):
-            return f"{row.draft_title} ({row.page_type_display_name.lower()})"
-        if row:
-            return f"{row} ({get_noun(model)})"
-        if model is Page:
-            entries = PageLogEntry.objects.filter(page_id=pk)
-        else:
-            entries = ModelLogEntry.objects.for_instance(model(pk=pk))
-        last = entries.order_by("timestamp").last()
-        return f"{last.label if last else pk} (deleted {get_noun(model)})"
+    def get_record(self, place: str) -> Record:
+        if place not in self._records:
+            self._records[place] = self._describe_listing(place) if place in self._labels else _describe(place)
+        return self._records[place]
+
+    def find_labelled(self, label: str) -> Record:
+        """Return the record that `to_label()` named, or just the label if that is not one record."""
+        noun, _, key = label.rpartition(" ")
+        if key in self._labels:
+            return self.get_record(key)
+        models = [model for model in (Page, *apps.get_models()) if get_noun(model) == noun]
+        return self.get_record(get_place(models[0], key)) if models and key.isdecimal() else Record("", label, "")
+
+    def _describe_listing(self, place: str) -> Record:
+        listing = Service.objects.published().filter(pk=place).first()
+        sources = " and ".join(sorted(self.sources[place]))
+        note = f"Imported from {sources}. Ask for the name to be removed there too." if sources else ""
+        return Record(place, *self._labels[place], listing.get_absolute_url() if listing else "", note)
+
+
+def _describe(place: str) -> Record:
+    """The link is to the public page, because the officers cannot open the editors' screens."""
+    model, pk = split_place(place)
+    noun = get_noun(model)
+    if not pk:
+        return Record(place, capfirst(model._meta.verbose_name_plural), capfirst(noun))
+    row = model._base_manager.filter(pk=pk).first()
+    if isinstance(row, Page):
+        return Record(place, row.draft_title, capfirst(row.page_type_display_name), row.url if row.live else "")
+    if row:
+        return Record(place, str(row), capfirst(noun), row.get_absolute_url() if model is AnnualReport else "")
+    if model is Page:
+        entries = PageLogEntry.objects.filter(page_id=pk)
+    else:
+        entries = ModelLogEntry.objects.for_instance(model(pk=pk))
+    last = entries.order_by("timestamp").last()
+    return Record(place, last.label if last else str(pk), f"Deleted {noun}")

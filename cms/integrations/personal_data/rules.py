@@ -1,6 +1,7 @@
 """The exceptions to subject access and erasure, and the time limits on personal data.
 
 Every text column of every model is searched, and erasing replaces the name, unless a rule here says otherwise.
+A draft of a strategy or plan needs two officers, like the governance tables (`governance.privacy.erasure.governed`).
 """
 
 from collections.abc import Callable, Iterable
@@ -9,12 +10,9 @@ from datetime import date
 from enum import Enum, auto
 from typing import Any
 
-from wagtail.models import Page, get_page_models
-
 from cms.media.documents import delete_held_uploads
 from cms.site_import import stored_copies
 from governance.core.ledger.registry import recorded_models
-from governance.documents.pages import GovernedPage
 from localoffer.feedback.actions.respond import erase_expired_contacts
 from localoffer.imports.actions.plan import purge_old_import_data
 from localoffer.models import Comment
@@ -54,10 +52,6 @@ def get_readable_comments() -> CommentQuerySet:
     return Comment.objects.in_ordinary_queues().exclude(UNREAD_FLAGGED)
 
 
-def is_governed_type(model: Any) -> bool:
-    return model is not None and issubclass(model, GovernedPage)
-
-
 def _all_columns(models: Iterable[Any]) -> str:
     return " ".join(f"{model._meta.label}.*" for model in models)
 
@@ -80,8 +74,11 @@ RULES = (
         "*LogEntry.action wagtailcore.Page.path wagtailcore.Collection.path wagtailcore.Locale.* "
         "wagtailcore.ReferenceIndex.* wagtailcore.Comment.contentpath wagtailcore.Comment.position "
         "wagtailadmin.FormState.parent_object_id django_tasks_database.*_path django_tasks_database.*_name "
-        "django_tasks_database.*.worker_ids",
+        "django_tasks_database.*.worker_ids *.byday *.bymonthday",
         "Only code writes these names and numbers.",
+    ),
+    Rule(
+        Action.SKIP, "governance.PendingErasure.* governance.ErasedFile.*", "These last only until their erasure ends."
     ),
     Rule(Action.SKIP, "search.Postcode.* search.KnownPlace.*", "These are public lists of places."),
     Rule(Action.SKIP, "sessions.*", "A session is encoded, and is deleted when it expires."),
@@ -92,8 +89,8 @@ RULES = (
     ),
     Rule(
         Action.REBUILD,
-        "cms.FileText.* cms.KeptFileText.* governance.PackLayout.*",
-        "The text of a file goes with the file, and a pack’s layout with the pack.",
+        "cms.FileText.* cms.KeptFileText.* governance.PackLayout.* wagtailimages.Rendition.*",
+        "A file’s text and thumbnails go with the file, and a pack’s layout with the pack.",
     ),
     Rule(Action.RESTRICT, "localoffer.SafeguardingAlert.*", _ASK_A_MODERATOR),
     Rule(
@@ -115,19 +112,6 @@ RULES = (
         "A governance record changes only with a receipt in the ledger.",
     ),
     Rule(
-        Action.HAND_OVER,
-        _all_columns(filter(is_governed_type, get_page_models())),
-        "A strategy or plan changes only through its boards.",
-    ),
-    Rule(
-        Action.HAND_OVER,
-        "wagtailcore.Page.* wagtailcore.Revision.*",
-        "So do its title and its saved versions.",
-        when=lambda row: is_governed_type(
-            row.specific_class if isinstance(row, Page) else row.content_type.model_class()
-        ),
-    ),
-    Rule(
         Action.KEEP,
         "cms.User.* account.EmailAddress.* socialaccount.SocialAccount.*",
         "Someone signs in with it. Ask an administrator to rename or delete the account.",
@@ -147,11 +131,10 @@ RULES = (
     Rule(
         Action.DELETE,
         "localoffer.Provider.* localoffer.WebLink.* localoffer.DailyTotal.* localoffer.TermMapping.* "
-        "cms.MissingPath.* cms.FormerFilename.* wagtailredirects.* wagtailembeds.* wagtailimages.Rendition.* "
+        "cms.MissingPath.* cms.FormerFilename.* wagtailredirects.* wagtailembeds.* "
         "wagtailadmin.FormState.* taggit.*",
         "The row is of no use without the name.",
     ),
-    Rule(Action.REBUILD, "localoffer.ServiceSlug.* localoffer.Service.slug", "A listing’s address follows its name."),
     Rule(
         Action.KEEP,
         "*.source *.source_id *.merged_sources localoffer.Source.name *.code localoffer.PatchRow.key "

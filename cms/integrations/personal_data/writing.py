@@ -1,29 +1,27 @@
-"""Write an erasure's changes, and make the derived copies again. The caller opens the transaction."""
+"""Write an erasure's changes outside governance, and make the derived copies again. The caller opens the transaction."""
 
 from collections.abc import Collection
-from functools import partial
 from typing import Any
 
 from django.conf import settings
-from django.db import IntegrityError, models, transaction
-from django.db.models import Value
-from django.db.models.functions import Concat, Substr
+from django.db import models
 from django.utils import timezone
 from django_tasks import task
 from taggit.models import Tag, TaggedItem
-from wagtail.coreutils import find_available_slug
 from wagtail.documents.models import Document
-from wagtail.fields import StreamField
 from wagtail.images.models import Image
-from wagtail.models import Page, Revision
+from wagtail.models import Page
 from wagtail.search.index import Indexed, insert_or_update_object
 
-from cms.integrations.personal_data.changes import Change
-from cms.integrations.personal_data.registry import OLD_PAGE_COPY
+from cms.integrations.personal_data.registry import OLD_PAGE_COPY, get_rule, is_in_directory
 from cms.integrations.personal_data.rules import Action
-from governance.privacy.erasure.stored_text import clean_up_after_commit
-from localoffer.models import GuidePage
-from localoffer.privacy.masking import must_be_whole
+from governance.models import Person
+from governance.privacy.erasure.cells import Cell, write_cell
+from governance.privacy.erasure.leftovers import delete_leftovers, queue_deletion, run_after_commit
+from governance.privacy.erasure.occurrences import Occurrence, group_edits
+from governance.privacy.hiding.matching import apply_edits
+from localoffer.listings.provenance import ERASED_REASON, erased_change_reason
+from localoffer.models import GuidePage, Phone, ServiceSlug
 from localoffer.search.documents import GUIDE
 from search.backends import embedded_engine
 from search.indexing import actions as indexing
@@ -32,19 +30,31 @@ from signpost.background.tasks import BACKEND, IMPORT_QUEUE
 from signpost.internals import admin_search
 
 
-def write_changes(changes: Collection[Change]) -> None:
-    tags = [change.cell.row.pk for change in changes if change.cell.model is Tag]
+def write_occurrences(occurrences: Collection[Occurrence], by: Person) -> None:
+    edits = group_edits(occurrences)
+    tags = [cell.row.pk for cell in edits if cell.model is Tag]
     tagged = [item.content_object for item in TaggedItem.objects.filter(tag__in=tags)]
-    for change in changes:
-        _write(change)
-    rows = [*filter(None, tagged), *(change.cell.row for change in changes)]
+    for cell, cell_edits in edits.items():
+        _write(cell, apply_edits(cell.text, cell_edits))
+    for cell in edits:
+        _protect_from_imports(cell, by)
+    for phone in Phone.objects.filter(number=""):
+        sign(phone, by).delete()
+    Phone.history.filter(number="").update(history_type="-")
+    rows = [*filter(None, tagged), *(cell.row for cell in edits)]
     keys = {(Page if isinstance(row, Page) else type(row), row.pk) for row in rows}
     for model, pk in keys:
         if row := model._base_manager.filter(pk=pk).first():
             _reindex(row)
     admin_search.compact_index()
-    transaction.on_commit(lambda: clean_up_after_commit(set()))
-    transaction.on_commit(rebuild_search_index.enqueue, robust=True)
+    run_after_commit(rebuild_search_index)
+
+
+def sign(row: Any, by: Person, reason: str = ERASED_REASON) -> Any:
+    """Say who is saving or deleting the row and why, for its history."""
+    row._history_user = by.user
+    row._change_reason = reason
+    return row
 
 
 @task(backend=BACKEND, queue_name=IMPORT_QUEUE)
@@ -55,75 +65,42 @@ def rebuild_search_index() -> None:
     if not settings.LOCAL_DIR:  # Other machines need the queue to update their own indexes.
         outbox.prune_entries(before=started)
     embedded_engine().truncate_log()
-    clean_up_after_commit(set())
+    delete_leftovers()
 
 
-def _write(change: Change) -> None:
-    """Write with `update()`, because saving would keep the old text as history, a redirect or a former file name."""
-    row = change.cell.row
-    field = change.cell.field
-    rows = type(row)._base_manager.filter(pk=row.pk)
-    if change.cell.rule.action is Action.DELETE:
-        rows.delete()
-    elif field.name == OLD_PAGE_COPY:
-        rows.update(**{field.name: b""})
-    elif isinstance(field, models.FileField):
-        _rename_file(rows, field, change.cell.value, change.cleaned)
-    elif type(row) is Page and field.name == "slug":
-        _change_slug(rows.get(), change.cleaned)
-    elif isinstance(row, Revision) and field.name == "content":
-        rows.update(content=_keep_slug_available(row, change.cleaned))
+def _write(cell: Cell, text: str) -> None:
+    if get_rule(cell).action is Action.DELETE:
+        cell.rows.delete()
+    elif cell.field.name == OLD_PAGE_COPY:
+        cell.rows.update(**{OLD_PAGE_COPY: b""})
+    elif isinstance(cell.field, models.FileField):
+        _rename_file(cell, text)
+    elif cell.model is ServiceSlug:
+        cell.rows.delete()
+        ServiceSlug.objects.get_or_create(slug=text, defaults={"service_id": cell.row.service_id})
     else:
-        try:
-            with transaction.atomic():
-                rows.update(**{field.name: _fit_column(change.cleaned, field)})
-        except IntegrityError:  # The column must be unique, or must not be empty.
-            rows.update(**{field.name: _build_placeholder(field, row.pk)})
+        if type(cell.row) is Page and cell.field.name == "slug":  # The index knows a guide by its slug.
+            outbox.enqueue(GUIDE, GuidePage.objects.filter(pk=cell.row.pk).values_list("slug", flat=True))
+        write_cell(cell, text)
 
 
-def _fit_column(value: Any, field: Any) -> Any:
-    if isinstance(field, StreamField):
-        return field.to_python(value)
-    if must_be_whole(field) and field.model._meta.app_label == "localoffer":
-        return ""
-    return value[: field.max_length] if field.max_length else value
+def _rename_file(cell: Cell, name: str) -> None:
+    storage = cell.field.storage
+    if storage.exists(cell.text):
+        with storage.open(cell.text) as content:
+            name = storage.save(name, content, max_length=cell.field.max_length)
+    cell.rows.update(**{cell.field.name: name})
+    queue_deletion([storage.path(cell.text)])
+    if cell.model is Image:  # Thumbnails are named after the picture.
+        renditions = cell.row.renditions.all()
+        queue_deletion(rendition.file.path for rendition in renditions)
+        renditions.delete()
 
 
-def _build_placeholder(field: Any, pk: Any) -> str:
-    if isinstance(field, models.EmailField):
-        return f"erased-{pk}@invalid.invalid"
-    if isinstance(field, models.URLField):
-        return f"https://invalid.invalid/erased-{pk}"
-    return f"erased-{pk}"[: field.max_length]
-
-
-def _rename_file(rows: Any, field: Any, old_name: str, name: str) -> None:
-    if field.storage.exists(old_name):
-        with field.storage.open(old_name) as content:
-            name = field.storage.save(name, content, max_length=field.max_length)
-    rows.update(**{field.name: name})
-    if rows.model is Image:
-        rows.get().renditions.all().delete()  # a shortened file name can keep part of the name
-    transaction.on_commit(partial(field.storage.delete, old_name))
-
-
-def _change_slug(page: Page, slug: str) -> None:
-    """Give the page and those under it new addresses. The old ones stop working."""
-    outbox.enqueue(GUIDE, GuidePage.objects.filter(pk=page.pk).values_list("slug", flat=True))
-    old_path = page.url_path
-    parent = page.get_parent()
-    page.slug = find_available_slug(parent, slug, ignore_page_id=page.pk)
-    new_path = Concat(Value(page.set_url_path(parent)), Substr("url_path", len(old_path) + 1))
-    Page.objects.descendant_of(page, inclusive=True).update(url_path=new_path)
-    Page.objects.filter(pk=page.pk).update(slug=page.slug)
-
-
-def _keep_slug_available(revision: Revision, content: dict[str, Any]) -> dict[str, Any]:
-    """A sibling may have the cleaned slug, and then this version could not be published."""
-    if content.get("slug") == revision.content.get("slug"):
-        return content
-    page = Page.objects.filter(pk=revision.object_id).first()
-    return content | {"slug": page.slug} if page else content
+def _protect_from_imports(cell: Cell, by: Person) -> None:
+    """Record the field as one that a person edited. Its history was rewritten, so that shows no change."""
+    if is_in_directory(cell) and hasattr(cell.row, "history") and not cell.is_history and (row := cell.rows.first()):
+        sign(row, by, erased_change_reason(cell.field.name)).save()
 
 
 def _reindex(row: Any) -> None:

@@ -15,6 +15,8 @@ from cms.models import JobRun
 from cms.operations.backup import JOB_NAME, archive, databases, site_files
 from cms.operations.backup.exceptions import BackupError
 from cms.operations.jobs.runs import record_run
+from governance.models import ErasedFile
+from governance.privacy.erasure.leftovers import delete_leftovers
 from signpost.background.locks import distributed_lock
 from signpost.durable_files import sync_directory
 from signpost.version import get_version
@@ -30,7 +32,9 @@ def back_up(target: Path) -> str:
     tables = connection.introspection.table_names()
     if "django_migrations" not in tables:
         raise BackupError("There is no site to back up. Check DATA_DIR and DATABASE_URL.", code="no_site")
-    # A site that has not been upgraded yet has no table of job runs.
+    # A site that has not been upgraded yet has neither of these tables.
+    if ErasedFile._meta.db_table in tables:
+        delete_leftovers()
     with record_run(JOB_NAME) if JobRun._meta.db_table in tables else nullcontext(JobRun()) as run:
         run.summary = create_archive(target)
     return run.summary

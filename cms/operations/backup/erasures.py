@@ -8,10 +8,9 @@ from wagtail.models import ModelLogEntry, PageLogEntry, Site
 
 from governance.models import LedgerEntry
 from governance.privacy.redaction.removals import REMOVALS
+from signpost.forms.pages import ERASURE_ACTION_PART
 
 BACKED_UP_ACTION = "signpost.backup.after_erasure"
-# An erasure that needs only one officer is in Wagtail's logs, under an action such as "cms.erase_name".
-ERASURE_ACTION_PART = ".erase"
 
 
 def register_log_actions(actions: LogActionRegistry) -> None:

@@ -4,7 +4,7 @@ The basis is a data subject's request, a court order or the end of a retention p
 erasure, and another approves it.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable, Sequence
 
 from django.db.models import Model, QuerySet
 from django.utils import timezone
@@ -13,42 +13,105 @@ from governance.core.ledger import chain
 from governance.core.ledger.serializers import subject_of
 from governance.core.permissions import INFORMATION_POSTS
 from governance.exceptions import raise_if_errors
-from governance.models import Appointment, ConsultationComment, Erasure, ErasureRequest, Membership, Minutes, Person
+from governance.models import (
+    Appointment,
+    ConsultationComment,
+    Erasure,
+    ErasureRequest,
+    Membership,
+    Minutes,
+    PendingErasure,
+    Person,
+)
+from governance.models.data_protection import NAME_PREFIX
 from governance.privacy import retention
 from governance.privacy.actions import apply_erasure
 from governance.privacy.erasure import blockers as erasure_blockers
+from governance.privacy.erasure import governed, leftovers
 from governance.privacy.erasure import plan as erasure_plan
 from governance.privacy.erasure import scope as erasure_scope
-from governance.privacy.hiding.columns import text_columns
+from governance.privacy.erasure.mentions import Mention
+from governance.privacy.hiding.columns import ERASED, text_columns
 from governance.privacy.hiding.hidden import withheld
 from governance.privacy.hiding.kinds import KINDS
+from governance.privacy.hiding.matching import matchers_for
+from governance.privacy.hiding.reader import unredacted
 from signpost.errors import ErrorDetail
 
 Basis = ErasureRequest.Basis
+MENTIONS_CHANGED = ErrorDetail(
+    "Some of the text changed after you opened this page, so nothing was erased. Check the list again.",
+    code="mentions_changed",
+)
 
 
 def request_erasure(
-    *, subject: Model, basis: str, reason: str, by: Person, part: str = "", also_in: Collection[str] = ()
+    *, subject: Model, basis: str, reason: str, by: Person, part: str = "", mentions: Collection[str] = ()
 ) -> ErasureRequest:
     """Request erasure of a row's text, or of one field. Nothing is erased until a second officer approves.
 
-    If other people share the name being erased, `also_in` lists the other rows to erase it from.
+    For a person, `mentions` has the keys of the mentions of their name to erase from other records.
     """
     with chain.write_transaction():
         raise_if_errors(validate_erasure_request(subject=subject, basis=basis, reason=reason, part=part, by=by))
         request = ErasureRequest(
-            subject=subject_of(subject),
-            part=part,
-            also_in=list(also_in),
-            basis=basis,
-            reason=reason,
-            asked_by=by,
-            asked_at=timezone.now(),
+            subject=subject_of(subject), part=part, basis=basis, reason=reason, asked_by=by, asked_at=timezone.now()
         )
-        request.offered = [mention.subject for mention in erasure_plan.list_ambiguous_mentions(request, subject)]
         raise_if_errors(_validate_other_versions(request, subject))
         raise_if_errors(apply_erasure.validate_no_holds(erasure_plan.affected_rows(request)))
-        return chain.save_with_entry(request, action="erasure.asked", by=by)
+        chain.save_with_entry(request, action="erasure.asked", by=by)
+        if mentions:
+            names = erasure_scope.target_for(subject, "name").words
+            PendingErasure.objects.create(request=request, names=list(names), anchors=_find_anchors(names, mentions))
+        return request
+
+
+def request_name_erasure(
+    *, names: Sequence[str], mentions: Collection[str], basis: str, reason: str, by: Person
+) -> ErasureRequest:
+    """Request erasure of the governed mentions that have these keys."""
+    with chain.write_transaction():
+        raise_if_errors(validate_officer(by))
+        anchors = _find_anchors(names, mentions)
+        raise_if_errors(_validate_grounds(basis, reason, names))
+        number = ErasureRequest.objects.filter(subject__startswith=NAME_PREFIX).count() + 1
+        request = ErasureRequest(
+            subject=f"{NAME_PREFIX}{number}", basis=basis, reason=reason, asked_by=by, asked_at=timezone.now()
+        )
+        chain.save_with_entry(request, action="erasure.asked", by=by)
+        PendingErasure.objects.create(request=request, names=list(names), anchors=anchors)
+        return request
+
+
+def _find_anchors(names: Sequence[str], keys: Collection[str]) -> list[str]:
+    """Raises ActionError if a mention has changed, or cannot be erased."""
+    ticked = [mention for mention in governed.find_mentions(names) if mention.key in keys]
+    raise_if_errors(_validate_mentions(ticked, keys))
+    return sorted(anchor for mention in ticked for anchor in mention.anchors)
+
+
+def _validate_mentions(mentions: Collection[Mention], keys: Collection[str]) -> list[str]:
+    if set(keys) - {mention.key for mention in mentions}:
+        return [MENTIONS_CHANGED]
+    return [
+        ErrorDetail(f"{mention.record.title} ({mention.record.key}): {mention.advice}", code="related_record_needed")
+        for mention in mentions
+        if mention.advice
+    ]
+
+
+def _validate_grounds(basis: str | None, reason: str | None, words: Iterable[str]) -> list[str]:
+    errors: list[str] = []
+    if basis is not None and basis not in Basis.values:
+        errors.append(ErrorDetail("Enter the legal basis.", code="basis_required"))
+    if reason is not None and not reason.strip():
+        errors.append(ErrorDetail("Enter a reason that does not repeat the text to be erased.", code="reason_required"))
+    elif reason and any(
+        matcher.is_in(reason) for text in words for matcher in matchers_for(text, notice=ERASED, is_name=True)
+    ):
+        message = "Your reason repeats the text to be erased. The reason is kept, so rewrite it without that text."
+        errors.append(ErrorDetail(message, code="reason_repeats_text"))
+    return errors
 
 
 def validate_erasure_request(
@@ -60,15 +123,7 @@ def validate_erasure_request(
         known = ", ".join(text_columns(type(subject))) or "none"
         message = f"There is no field “{part}” to erase. Leave it blank to erase everything, or use one of: {known}."
         errors.append(ErrorDetail(message, code="unknown_part"))
-    if basis is not None and basis not in Basis.values:
-        errors.append(ErrorDetail("Enter the legal basis.", code="basis_required"))
-    if reason is not None and not reason.strip():
-        errors.append(ErrorDetail("Enter a reason that does not repeat the text to be erased.", code="reason_required"))
-    elif reason and any(
-        matcher.is_in(reason) for matcher in erasure_plan.build_phrase_matchers(erasure_scope.target_for(subject).words)
-    ):
-        message = "Your reason repeats the text to be erased. The reason is kept, so rewrite it without that text."
-        errors.append(ErrorDetail(message, code="reason_repeats_text"))
+    errors += _validate_grounds(basis, reason, erasure_scope.target_for(subject).words if reason else ())
     if ErasureRequest.objects.filter(subject=name, part=part or "", state=ErasureRequest.State.ASKED).exists():
         message = "Erasure has already been requested and is awaiting a second officer’s approval."
         errors.append(ErrorDetail(message, code="erasure_pending"))
@@ -82,24 +137,34 @@ def validate_erasure_request(
     return errors
 
 
-def approve_erasure(*, request: ErasureRequest, by: Person, leave: Collection[str] = ()) -> list[Erasure]:
+def approve_erasure(
+    *, request: ErasureRequest, by: Person, leave: Collection[str] = (), mentions: Collection[str] | None = None
+) -> list[Erasure]:
     """Approve the request as the second officer, carry out the erasure and return the receipts.
 
-    `leave` lists the other versions and copies that the officer has found not to hold the information.
+    `leave` lists the other versions and copies that the officer has found not to hold the information. `mentions` has
+    the keys of the requested mentions that they agree to, if not all.
     """
-    with chain.write_transaction():
+    with chain.write_transaction(), unredacted():
         request = ErasureRequest.objects.select_for_update().get(pk=request.pk)
         raise_if_errors(validate_erasure_approval(request=request, by=by))
-        row = erasure_scope.row_of(request.subject)
-        assert row is not None  # checked by the validation above
+        agreed, _ = erasure_plan.review_mentions(request)
+        if mentions is not None:
+            agreed = [mention for mention in agreed if mention.key in mentions]
+        raise_if_errors(_validate_mentions(agreed, mentions or ()))
+        if request.is_for_name and not agreed:
+            raise_if_errors([ErrorDetail("Tick what to erase, or refuse the request.", code="nothing_selected")])
         request.state = ErasureRequest.State.DONE
         request.answered_by = by
         request.answered_at = timezone.now()
         request.left = sorted(leave)
         chain.save_with_entry(request, action="erasure.agreed", by=by)
-        receipts = []
-        for version in [row, *erasure_plan.list_other_versions(request, row)]:
-            receipts += apply_erasure.erase_version(request=request, row=version, by=by)
+        PendingErasure.objects.filter(request=request).delete()
+        receipts = apply_erasure.erase_mentions(request=request, mentions=agreed, by=by)
+        if row := erasure_scope.row_of(request.subject):
+            for version in [row, *erasure_plan.list_other_versions(request, row)]:
+                receipts += apply_erasure.erase_version(request=request, row=version, by=by)
+        leftovers.finish_erasure()
         return receipts
 
 
@@ -115,13 +180,14 @@ def validate_erasure_approval(*, request: ErasureRequest, by: Person) -> list[st
     errors = validate_officer(by) + _validate_open(request)
     if request.asked_by_id == by.pk:
         errors.append(ErrorDetail("You made this request, so another officer must approve it.", code="own_request"))
+    if request.is_for_name:
+        return errors
     row = erasure_scope.row_of(request.subject)
     if row is None:
         return [*errors, ErrorDetail("The record no longer exists.", code="record_gone")]
     errors += [*_blocking_errors(row), *(retention.validate_disposal(row) if erasure_plan.is_disposal(request) else ())]
     errors += erasure_blockers.uncleaned_draft_errors(row)
-    errors += _validate_other_versions(request, row)
-    return errors + _validate_namesakes_reviewed(request, row)
+    return errors + _validate_other_versions(request, row)
 
 
 def pending_requests_for(officer: Person) -> QuerySet[ErasureRequest]:
@@ -139,6 +205,7 @@ def refuse_erasure(*, request: ErasureRequest, reason: str, by: Person) -> Erasu
         request.answered_by = by
         request.answered_at = timezone.now()
         request.answer = reason
+        PendingErasure.objects.filter(request=request).delete()
         return chain.save_with_entry(request, action="erasure.refused", by=by, why=reason)
 
 
@@ -170,28 +237,6 @@ def _blocking_errors(row: Model) -> list[str]:
     if Erasure.objects.filter(subject=subject_of(row), request__subject=subject_of(row), request__part="").exists():
         errors.append(ErrorDetail("This has already been erased.", code="already_erased"))
     return errors
-
-
-def _validate_namesakes_reviewed(request: ErasureRequest, row: Model) -> list[str]:
-    """Reject the request if a shared name appears in rows that the requester did not review.
-
-    Once the name is erased, any mentions left behind could not be found again.
-    """
-    unreviewed = [
-        mention
-        for mention in erasure_plan.list_ambiguous_mentions(request, row)
-        if mention.subject not in request.offered
-    ]
-    if not unreviewed:
-        return []
-    named = "; ".join(f"{mention.row} ({mention.subject})" for mention in unreviewed)
-    return [
-        ErrorDetail(
-            f"Other people have the same name, and these mentions have not been reviewed: {named}. "
-            "Refuse this request and ask for a new one.",
-            code="namesakes_unreviewed",
-        )
-    ]
 
 
 def _is_withheld(row: Model, part: str) -> bool:

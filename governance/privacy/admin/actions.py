@@ -57,7 +57,7 @@ class ApproveErasureView(RecordActionView):
     success_message = "Erased permanently."
 
     def run(self, **values: Any) -> Any:
-        return super().run(leave=values.get("leave", ()))
+        return super().run(leave=values.get("leave", ()), mentions=values.get("mentions", ()))
 
 
 class RefuseErasureView(RecordActionView):

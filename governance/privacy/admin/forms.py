@@ -5,51 +5,51 @@ from typing import Any
 from django import forms
 from django.db.models import Model
 from django.urls import reverse
-from django.utils import timezone
 from django.utils.html import format_html, strip_tags
 from django.utils.text import Truncator
 
 from governance.core.ledger.serializers import subject_of
 from governance.models import Body, Edition, ErasureRequest, KeptFile, Pin, PinnedFile, RetentionRule
+from governance.privacy.admin.mentions import MentionsField
 from governance.privacy.erasure import blockers as erasure_blockers
 from governance.privacy.erasure import plan as erasure_plan
-from governance.privacy.erasure import repeats as erasure_repeats
 from governance.privacy.erasure import scope as erasure_scope
+from governance.privacy.erasure.mentions import MIN_NAME_LENGTH, merge_mentions
 from governance.privacy.erasure.scope import ErasureTarget
 from governance.privacy.hiding.columns import text_columns
 from governance.privacy.hiding.hidden import withheld_parts
-from governance.privacy.page_comments import PageComment
 from governance.privacy.redaction.references import column_label
 from governance.privacy.retention import DueForDisposal
 from governance.ui.base_forms import BaseActionForm, ReasonForm
 from governance.ui.fields import DayInput, set_choices, textarea
-from signpost.dates import format_date
 from signpost.forms.text_limits import TextLimitsMixin
 
 
 class SubjectAccessForm(forms.Form):
-    name = forms.CharField(min_length=3, max_length=200, help_text="A person’s name, or a phrase from the request.")
+    name = forms.CharField(
+        min_length=MIN_NAME_LENGTH, max_length=200, help_text="A person’s name, or a phrase from the request."
+    )
     body = forms.ModelChoiceField(Body.objects.all(), required=False, label="Committee or board", empty_label="All")
     since = forms.DateField(required=False, widget=DayInput(), label="Recorded from")
     until = forms.DateField(required=False, widget=DayInput(), label="Recorded to")
+
+
+def build_basis_field(**options: Any) -> forms.ChoiceField:
+    choices = [choice for choice in ErasureRequest.Basis.choices if choice[0] != ErasureRequest.Basis.RETENTION]
+    return forms.ChoiceField(choices=choices, **options)
+
+
+def build_reason_field(**options: Any) -> forms.CharField:
+    help_text = "The reason is retained, so do not repeat the data to be erased."
+    return forms.CharField(widget=textarea(3), help_text=help_text, **options)
 
 
 class EraseForm(BaseActionForm):
     part = forms.ChoiceField(
         required=False, label="Field", help_text="Copies of this text in other records will also be erased."
     )
-    also_in = forms.MultipleChoiceField(
-        required=False,
-        widget=forms.CheckboxSelectMultiple,
-        label="Records that refer to this person",
-        help_text="Someone else has the same name. Check each record and tick those that the name should be erased from.",
-    )
-    basis = forms.ChoiceField(
-        choices=[choice for choice in ErasureRequest.Basis.choices if choice[0] != ErasureRequest.Basis.RETENTION]
-    )
-    reason = forms.CharField(
-        widget=textarea(3), help_text="The reason is retained, so do not repeat the data to be erased."
-    )
+    basis = build_basis_field()
+    reason = build_reason_field()
 
     def configure(self, about: Any) -> None:
         filled = [
@@ -59,28 +59,24 @@ class EraseForm(BaseActionForm):
         ]
         set_choices(self, "part", [("", "All text"), *((column, column_label(about, column)) for column in filled)])
         self.fields["part"].initial = min(withheld_parts().get(subject_of(about), {}), default="")
-        if ambiguous := erasure_repeats.ambiguous_mentions(erasure_scope.target_for(about)):
-            set_choices(self, "also_in", [(mention.subject, _record_link(mention.row)) for mention in ambiguous])
-        else:
-            del self.fields["also_in"]
+        self.mentions = erasure_plan.find_person_mentions(about)
+        if self.mentions:
+            help_text = "Tick each mention that means this person. Afterwards, search for the name outside governance."
+            self.fields["mentions"] = MentionsField(self.mentions, required=False, help_text=help_text)
+            self.fields["others_stay"] = forms.BooleanField(
+                required=False,
+                label="Leave the mentions that I have not ticked",
+                help_text="The public will be able to read any that this person’s redaction hides now.",
+            )
+            self.order_fields(["part", "mentions", "others_stay"])
 
-
-class EraseCommentsForm(BaseActionForm):
-    intro = "These are the comments and replies on one page, including earlier versions and deleted ones."
-
-    keys = forms.MultipleChoiceField(
-        widget=forms.CheckboxSelectMultiple,
-        label="Comments to erase",
-        help_text="Erasure cannot be undone.",
-        error_messages={"required": "Select the comments to erase."},
-    )
-
-    def configure(self, about: list[PageComment]) -> None:
-        choices = [
-            (comment.key, f"“{comment.text}” by {comment.author}, {format_date(timezone.localdate(comment.at))}")
-            for comment in about
-        ]
-        set_choices(self, "keys", choices)
+    def clean(self) -> dict[str, Any]:
+        values = super().clean()
+        may_leave = values.pop("others_stay", False)
+        if len(values.get("mentions", ())) < len(self.mentions) and not may_leave:
+            message = "Tick the other mentions, or tick this box to leave them."
+            self.add_error("others_stay", forms.ValidationError(message, code="mentions_left"))
+        return values
 
 
 class ApproveErasureForm(BaseActionForm):
@@ -95,24 +91,34 @@ class ApproveErasureForm(BaseActionForm):
     )
 
     def configure(self, about: ErasureRequest) -> None:
-        what = f"{about.subject}, {about.part or 'all text'}"
+        self._offer_mentions(about)
+        what = "each mention" if about.is_for_name else f"{about.subject}, {about.part or 'all text'}"
         checked = self.fields["checked"]
         checked.label = f"I have checked {what}. {about.get_basis_display()}: {about.reason}"
         row = erasure_scope.row_of(about.subject)
-        checked.help_text = format_html("{}. {}", _record_link(row) if row else about.subject, checked.help_text)
+        if row:
+            checked.help_text = format_html("{}. {}", _record_link(row), checked.help_text)
         if row and erasure_scope.is_copy_of_current_draft(row):
             checked.help_text = format_html(
                 "{} The draft’s history will lose the versions saved before this copy, and later ones with the removed text.",
                 checked.help_text,
             )
-        if row and erasure_repeats.namesakes(erasure_scope.target_for(row)):
-            checked.help_text = format_html(
-                "{} Someone else has the same name, so it will remain in records that are not listed here.",
-                checked.help_text,
-            )
         targets, files = erasure_plan.preview_erasure(about, row) if row else ([], [])
         self._offer_to_leave(about, targets)
         self._describe_losses(erasure_plan.list_other_rows(row, targets, files))
+
+    def _offer_mentions(self, about: ErasureRequest) -> None:
+        ticked, others = erasure_plan.review_mentions(about)
+        for mention in others:
+            mention.advice = "The first officer did not tick this, so it stays."
+        if ticked or others:
+            self.fields["mentions"] = MentionsField(
+                merge_mentions([*ticked, *others]),
+                required=False,
+                initial=[mention.key for mention in ticked],
+                help_text="Untick any that mean someone else. If one that should go is not ticked, refuse the request.",
+            )
+            self.order_fields(["mentions"])
 
     def _describe_losses(self, others: list[Model]) -> None:
         checked = self.fields["checked"]

@@ -37,7 +37,7 @@ def erasure_tasks(person: Person) -> Iterator[Task]:
         yield Task(day, title, "Review records", first, url, context, group=Group.HOUSEKEEPING)
     for request in requests.exclude(basis=ErasureRequest.Basis.RETENTION):
         title = "Review an erasure request"
-        context = _subject_label(request.subject)
+        context = "Mentions of a name" if request.is_for_name else _subject_label(request.subject)
         day = timezone.localdate(request.asked_at)
         # The legal time limit began before the officer entered the request.
         yield Task(day, title, "Review request", request, context=context, group=Group.URGENT)

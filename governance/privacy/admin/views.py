@@ -14,10 +14,9 @@ from django.utils import timezone
 from governance.core.ledger.serializers import subject_of
 from governance.lib import csv_export
 from governance.models import ErasureRequest, LegalHold, Person, RetentionRule
-from governance.privacy import page_comments, retention, subject_access
-from governance.privacy.actions import dispose, erase, erase_comments
-from governance.privacy.admin.forms import DisposalBatchForm, EraseCommentsForm, SubjectAccessForm
-from governance.ui.action_view import GovernanceActionView
+from governance.privacy import retention, subject_access
+from governance.privacy.actions import dispose, erase
+from governance.privacy.admin.forms import DisposalBatchForm, SubjectAccessForm
 from governance.ui.base import (
     form_view,
     get_blocking_errors,
@@ -28,7 +27,6 @@ from governance.ui.base import (
 )
 from governance.ui.record_urls import get_record_url
 from signpost.exports.responses import attachment_response
-from signpost.screens.action_view import Crumb
 
 COLUMNS = [field.name for field in fields(subject_access.SearchMatch)]
 
@@ -50,6 +48,7 @@ def subject_access_search(request: HttpRequest) -> HttpResponse:
     }
     if not errors and search_form.is_valid():
         filters = {name: value for name, value in search_form.cleaned_data.items() if name != "name"}
+        context["name"] = search_form.cleaned_data["name"]
         context["files"] = [(file, get_record_url(file)) for file in subject_access.files(**filters)]
     return render_admin(request, "governance/admin/privacy/subject_access.html", "Subject access search", **context)
 
@@ -61,30 +60,6 @@ def _download(file_format: str, matches: list[subject_access.SearchMatch]) -> Ht
         held = [asdict(match) for match in matches]
         return attachment_response(f"{name}.json", json.dumps({"held": held}), "application/json")
     return csv_export.csv_response(f"{name}.csv", COLUMNS, [astuple(match) for match in matches])
-
-
-class EraseCommentsView(GovernanceActionView):
-    """List the editors' comments on a page, and erase the selected ones."""
-
-    form_class = EraseCommentsForm
-    action = staticmethod(erase_comments.erase_comments)
-    validator = staticmethod(erase_comments.validate_comment_erasure)
-    page_title = "Erase comments"
-    button = "Erase selected comments"
-    success_message = "Comments erased."
-
-    def get_object(self) -> None:
-        """The page may have been deleted, so the action takes its ID."""
-
-    def get_arguments(self) -> dict[str, Any]:
-        return {"page_id": self.kwargs["pk"], "by": self.by}
-
-    def get_form_kwargs(self) -> dict[str, Any]:
-        comments = [] if self.blocking_errors else page_comments.find_comments([self.kwargs["pk"]])
-        return super().get_form_kwargs() | {"about": comments}
-
-    def get_crumbs(self) -> list[Crumb]:
-        return [("Subject access search", reverse("governance_admin:disclosure"))]
 
 
 Basis = ErasureRequest.Basis

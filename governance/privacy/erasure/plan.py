@@ -5,12 +5,12 @@ from collections.abc import Iterable, Sequence
 from django.db.models import Model
 
 from governance.core.ledger.serializers import subject_of
-from governance.models import ErasureRequest, MeetingAction
+from governance.models import ErasureRequest, MeetingAction, PendingErasure, Person
+from governance.privacy.erasure import governed
 from governance.privacy.erasure import repeats as erasure_repeats
 from governance.privacy.erasure import scope as erasure_scope
+from governance.privacy.erasure.mentions import Mention
 from governance.privacy.erasure.scope import ErasureTarget
-from governance.privacy.hiding.columns import ERASED
-from governance.privacy.hiding.matching import TextMatcher, matchers_for
 
 
 def affected_rows(request: ErasureRequest) -> list[Model]:
@@ -53,9 +53,7 @@ def list_repeats(request: ErasureRequest, row: Model, own: ErasureTarget) -> lis
     """Return the text to erase from other rows. A disposal covers only rows with no retention period of their own."""
     if is_disposal(request):
         return [target for target in map(erasure_scope.target_for, erasure_scope.disposed_with(row)) if target.words]
-    return [
-        repeat for repeat in erasure_repeats.find_repeats(own, request.also_in) if repeat.subject not in request.left
-    ]
+    return [repeat for repeat in erasure_repeats.find_repeats(own) if repeat.subject not in request.left]
 
 
 def list_files(request: ErasureRequest, row: Model) -> list[Model]:
@@ -69,15 +67,21 @@ def list_files(request: ErasureRequest, row: Model) -> list[Model]:
     return erasure_scope.files([row, *repeating], is_retention=False)
 
 
-def list_ambiguous_mentions(request: ErasureRequest, row: Model) -> list[ErasureTarget]:
-    return (
-        [] if is_disposal(request) else erasure_repeats.ambiguous_mentions(erasure_scope.target_for(row, request.part))
-    )
+def review_mentions(request: ErasureRequest) -> tuple[list[Mention], list[Mention]]:
+    """Return the name's mentions as they are now: those that the first officer ticked, and the others."""
+    pending = PendingErasure.objects.filter(request=request).first()
+    if row := erasure_scope.row_of(request.subject):
+        mentions = [] if is_disposal(request) else find_person_mentions(row)
+    else:
+        mentions = governed.find_mentions(pending.names if pending else ())
+    anchors = set(pending.anchors if pending else ())
+    ticked = [mention for mention in mentions if mention.anchors & anchors]
+    return ticked, [mention for mention in mentions if not mention.anchors & anchors]
 
 
-def build_phrase_matchers(words: Iterable[str]) -> list[TextMatcher]:
-    """Return matchers that find the text however it is typed, longest first."""
-    matchers = {
-        matcher.said: matcher for phrase in words for matcher in matchers_for(phrase, notice=ERASED, is_name=True)
-    }
-    return sorted(matchers.values(), key=lambda matcher: len(matcher.said), reverse=True)
+def find_person_mentions(row: Model) -> list[Mention]:
+    """Return the mentions of a person's present and former names in other records, or none for any other row."""
+    if not isinstance(row, Person):
+        return []
+    mentions = governed.find_mentions(erasure_scope.target_for(row, "name").words)
+    return [mention for mention in mentions if mention.record.key != subject_of(row)]

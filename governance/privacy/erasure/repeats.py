@@ -1,23 +1,19 @@
-"""Find the other rows, files, comments and ledger entries that repeat the text being erased."""
+"""Find the other rows and files that repeat a record's text. A person's name is erased by its mentions instead."""
 
-import json
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection
 from dataclasses import replace
-from typing import Any
+from functools import cache, partial
 
 from django.db.models import Model
 from django.utils.text import slugify
 
-from governance.core.ledger import registry as ledger_registry
 from governance.core.ledger.serializers import subject_of
 from governance.models import (
     Appendix,
-    ConsultationComment,
     Document,
     Edition,
     Indicator,
     KeptFile,
-    LedgerPayload,
     Membership,
     Paper,
     Person,
@@ -25,12 +21,11 @@ from governance.models import (
     PinnedFile,
     PriorApproval,
     ProgressUpdate,
-    Reviewer,
     Risk,
     SubmittedUpdate,
     TextCorrection,
 )
-from governance.privacy import page_comments
+from governance.privacy.erasure import governed
 from governance.privacy.erasure.scope import (
     ErasureTarget,
     get_words_to_erase_elsewhere,
@@ -39,7 +34,7 @@ from governance.privacy.erasure.scope import (
     target_for,
 )
 from governance.privacy.hiding import cleaned_copies, indicators
-from governance.privacy.hiding.columns import ERASED, text_columns
+from governance.privacy.hiding.columns import ERASED
 from governance.privacy.hiding.hidden import (
     build_short_matchers,
     scopes,
@@ -48,49 +43,28 @@ from governance.privacy.hiding.hidden import (
     withheld_parts,
 )
 from governance.privacy.hiding.kinds import KINDS
-from governance.privacy.hiding.matching import TextMatcher, has_letters, matchers_for, normalize_text
-from governance.privacy.hiding.reader import unredacted
+from governance.privacy.hiding.matching import TextMatcher, matchers_for
 from governance.privacy.hiding.related_rows import repeat_scopes
 from governance.privacy.redaction import report_files
-from governance.privacy.whole_words import has_words
 
 
-def find_repeats(taken: ErasureTarget, chosen: Collection[str] | None = None) -> list[ErasureTarget]:
-    """Return the other rows that repeat the text, with the spelling used in each.
-
-    Names are searched for everywhere, and other text within the same meeting or edition. Matching is the same as for
-    redaction. Namesakes' own rows are skipped. If there are namesakes, only the `chosen` rows are included (all, if
-    None).
-    """
-    matchers = build_matchers(taken)
+def find_repeats(taken: ErasureTarget) -> list[ErasureTarget]:
+    """Return the other rows of the same meeting or edition that repeat the text. Matching is as for redaction."""
     matches = _find_earlier_wording(taken.row) | _find_correction_reasons(taken.row) | _find_paper_copies(taken)
     matches |= _find_title_copies(taken)
-    for subject, words in _find_short_copies(taken):
-        matches.setdefault(subject, set()).add(words)
-    if not (matchers or matches):
-        return []
     within = _get_scope(taken)
-    others = {subject_of(person) for person in namesakes(taken)}
-    for subject, words in (*_in_rows(matchers), *_in_payloads(matchers)):
-        is_namesake = subject in others or (others and chosen is not None and subject not in chosen)
-        if subject != taken.subject and not is_namesake and _is_in_scope(subject, taken, within):
-            matches.setdefault(subject, set()).add(words)
+    is_in_scope = cache(partial(_is_in_scope, taken=taken, within=within))
+    for subject, occurrence in governed.find_by_subject([*build_matchers(taken), *_build_short_matchers(taken)]):
+        matcher = occurrence.matcher
+        # A short word is erased only from its copies, where it would otherwise be public again.
+        is_repeat = bool(matcher.within & repeat_scopes(subject)) if matcher.is_short else is_in_scope(subject)
+        if is_repeat and subject != taken.subject:
+            matches.setdefault(subject, set()).add(matcher.said)
     return [
         ErasureTarget(subject, row, tuple(sorted(words, key=len, reverse=True)))
         for subject, words in sorted(matches.items())
         if (row := row_of(subject)) is not None
     ]
-
-
-def _find_short_copies(taken: ErasureTarget) -> Iterator[tuple[str, str]]:
-    """Yield (subject, text as typed) for each copy of a short word, which would otherwise be public again."""
-    matchers = _build_short_matchers(taken)
-    if not matchers:
-        return
-    within = matchers[0].within  # the same for all of a row's fields
-    for subject, words in {*_in_rows(matchers), *_in_payloads(matchers)}:
-        if subject != taken.subject and within & repeat_scopes(subject):
-            yield subject, words
 
 
 def _build_short_matchers(taken: ErasureTarget) -> list[TextMatcher]:
@@ -166,146 +140,43 @@ def _get_unused_titles(document: Document, uploads: Collection[PriorApproval]) -
     return {title for title in titles if not any(slugify(title) in shown_slug for shown_slug in shown)}
 
 
-def ambiguous_mentions(taken: ErasureTarget) -> list[ErasureTarget]:
-    """Return every row that repeats a name shared with other people, so that an officer can choose which to erase."""
-    return find_repeats(taken) if namesakes(taken) else []
-
-
-def namesakes(taken: ErasureTarget) -> list[Person]:
-    """Return the other people who have or had the name being erased."""
-    if not isinstance(taken.row, Person):
-        return []
-    matchers = build_matchers(taken)
-    named = {pk for pk, names in all_names().items() if any(copy.is_in(name) for copy in matchers for name in names)}
-    return list(Person.objects.filter(pk__in=named - {taken.row.pk}))
-
-
-@unredacted()
-def all_names() -> dict[int, set[str]]:
-    """Map each person's ID to their current and former names."""
-    names: dict[int, set[str]] = {}
-    for source in (Person, Person.history.model):
-        for pk, name in source._base_manager.order_by().values_list("id", "name"):
-            names.setdefault(pk, set()).add(name)
-    return names
-
-
 def files_repeating(taken: ErasureTarget) -> list[Model]:
     """Return the attached reports and snapshot charts that show the text. A file cannot be edited, so it is deleted."""
     within = _get_scope(taken)
-    # A shared name may mean someone else, and nobody has reviewed the files.
-    if within == frozenset() or namesakes(taken):
+    if within == frozenset():
         return []
     matchers = [replace(matcher, within=within or frozenset()) for matcher in build_matchers(taken)]
-    matchers += _build_short_matchers(taken)
+    matchers += [*_build_short_matchers(taken), *_build_name_matchers(taken)]
     charts = indicators.chart_hashes(taken.words if isinstance(taken.row, Indicator) else ())
     return [*report_files.find_reports_containing(matchers), *PinnedFile.objects.filter(sha256__in=set(charts))]
 
 
-def find_pages_with_comments_repeating(taken: ErasureTarget) -> set[int]:
-    """Return the IDs of pages whose editors' comments repeat the text. A shared name is left for an officer to review."""
-    if namesakes(taken):
-        return set()
-    matchers = build_matchers(taken)
-    within = _get_scope(taken)
-    comments = page_comments.find_comments()
-    pages = {comment.page_id for comment in comments if any(matcher.is_in(comment.text) for matcher in matchers)}
-    if within is None:
-        return pages
-    editions = Edition._base_manager.filter(page__in=pages).values_list("pk", "page")
-    return {page for pk, page in editions if _is_in_scope(f"edition:{pk}", taken, within)}
+def _build_name_matchers(taken: ErasureTarget) -> list[TextMatcher]:
+    """Return matchers for a person's names, unless someone else has the same one."""
+    if not isinstance(taken.row, Person):
+        return []
+    names = target_for(taken.row, "name").words
+    if Person.history.filter(name__in=names).exclude(id=taken.row.pk).exists():
+        return []
+    return [
+        matcher for name in names if name in taken.words for matcher in matchers_for(name, notice=ERASED, is_name=True)
+    ]
 
 
 def build_matchers(taken: ErasureTarget) -> list[TextMatcher]:
-    """Return matchers for the text and its slugified form, longest first."""
-    names = target_for(taken.row, "name").words if isinstance(taken.row, Person) else None
-    titles: frozenset[str] = frozenset()
-    shared: set[str] = set()
-    if names is None:
-        parts = withheld_parts()
-        titles = titles_of_open_texts([taken.subject], parts)[taken.subject]
-        shared = set() if taken.part else shared_labels(taken.subject, parts)
+    """Return matchers for the text, longest first."""
+    if isinstance(taken.row, Person):
+        return []
+    parts = withheld_parts()
+    titles = titles_of_open_texts([taken.subject], parts)[taken.subject]
+    shared = set() if taken.part else shared_labels(taken.subject, parts)
     kept_text = cleaned_copies.get_kept_texts().get(taken.subject, "")
     matchers = {}
-    for words in get_words_to_erase_elsewhere(taken):
-        if words in shared or (names is not None and words not in names):
-            continue
-        is_text = isinstance(taken.row, Pin)
-        for matcher in matchers_for(words, notice=ERASED, is_name=names is not None, is_text=is_text, titles=titles):
-            if matcher.is_in(kept_text):
-                continue
-            matchers[matcher.said] = matcher
-            if has_letters(matcher.address):
-                matchers[matcher.address] = TextMatcher(matcher.address, ERASED, frozenset())
-    return sorted(matchers.values(), key=lambda matcher: len(matcher.said), reverse=True)
-
-
-def _in_rows(matchers: list[TextMatcher]) -> Iterator[tuple[str, str]]:
-    """Yield (subject, text as typed) for each match in a row."""
-    for subject, row in texts_of_rows():
-        for words in _find_spellings(matchers, row):
-            yield subject, words
-
-
-def texts_of_rows() -> Iterator[tuple[str, list[str | None]]]:
-    """Yield the subject and text values of every current and historical row, except comments held for safeguarding.
-
-    The database cannot do normalised matching, so a search has to scan all the text.
-    """
-    sources: list[tuple[type[Model], Any]] = [
-        (ConsultationComment, ConsultationComment.objects.exclude(status=ConsultationComment.Status.HELD)),
-        (Reviewer, Reviewer.objects.all()),
-        (SubmittedUpdate, SubmittedUpdate.objects.all()),
-    ]
-    for model in ledger_registry.recorded_models():
-        history = getattr(model, "history", None)
-        sources += [
-            (model, table._base_manager.all()) for table in (model, *([history.model] if history is not None else []))
-        ]
-    for model, rows in sources:
-        if columns := text_columns(model):
-            with unredacted():
-                stored = list(rows.order_by().values_list(model._meta.pk.attname, *columns))
-            for pk, *row in stored:
-                yield f"{model._meta.model_name}:{pk}", row
-
-
-def _find_spellings(matchers: list[TextMatcher], row: Iterable[Any]) -> Iterator[str]:
-    for text in row:
-        for matcher in matchers if text else ():
-            yield from matcher.find_in(text)
-
-
-@unredacted()
-def payloads() -> list[tuple[str, str]]:
-    """Return each (subject, payload) for the ledger. Entries about accounts hold no personal data."""
-    about_rows = LedgerPayload.objects.exclude(entry__subject__startswith="account:")
-    return list(about_rows.order_by().values_list("entry__subject", "canonical"))
-
-
-def _in_payloads(matchers: list[TextMatcher]) -> Iterator[tuple[str, str]]:
-    for subject, text in payloads():
-        unescaped = unescape_payload(text)
-        for matcher in matchers:
-            if matcher.is_in(unescaped):
-                yield subject, matcher.said
-
-
-def entries_containing(taken: ErasureTarget, payloads: Iterable[tuple[int, str]]) -> list[int]:
-    """Return the sequence numbers of the entries whose payloads contain the text."""
-    exactly = [json.dumps(words, ensure_ascii=False)[1:-1] for words in taken.words]
-    copies = [TextMatcher(words, ERASED, frozenset()) for words in taken.words if normalize_text(words).strip()]
-    return [
-        entry
-        for entry, text in payloads
-        if any(has_words(text, words) for words in exactly)
-        or any(matcher.is_in(unescape_payload(text)) for matcher in copies)
-    ]
-
-
-def unescape_payload(payload: str) -> str:
-    """Unescape the quotes in a JSON payload."""
-    return payload.replace('\\"', '"')
+    for words in set(get_words_to_erase_elsewhere(taken)) - shared:
+        for matcher in matchers_for(words, notice=ERASED, is_text=isinstance(taken.row, Pin), titles=titles):
+            if not matcher.is_in(kept_text):
+                matchers[matcher.said] = matcher
+    return sorted(matchers.values(), key=lambda matcher: (-len(matcher.said), matcher.said))
 
 
 def _get_scope(taken: ErasureTarget) -> frozenset[str] | None:

@@ -622,6 +622,9 @@ _WITHOUT_ENTRIES = (
     Kind("ReportingLink", ModelPolicy(Mutability.FREE, by_digest=frozenset({"token"}))),
     # Only stops an email from being sent twice.
     Kind("ConfirmationRequest", _FREE),
+    # Each lasts only until an erasure is finished.
+    Kind("PendingErasure", _FREE),
+    Kind("ErasedFile", _FREE, never_public={"path": "for the worker"}),
     # Page counts only.
     Kind("PackLayout", _FREE, never_public={"volume": "a code"}),
     # A Wagtail workflow task, recreated whenever it is missing.

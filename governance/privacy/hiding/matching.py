@@ -1,16 +1,19 @@
-"""Find and replace repeats of withheld text, ignoring case, accents, spacing and HTML markup."""
+"""The matcher that redaction, subject access and erasure share. It ignores case, accents, spacing and markup."""
 
 import re
 import unicodedata
 from collections.abc import Callable, Collection, Iterable, Iterator
-from dataclasses import dataclass, field
-from functools import lru_cache
-from typing import Any
+from dataclasses import dataclass
+from functools import cached_property, lru_cache
+from typing import NamedTuple
+from urllib.parse import unquote
 
 from django.utils.text import slugify
 
+from governance.privacy.hiding import markup
 from governance.privacy.hiding.boilerplate import is_boilerplate
 from governance.privacy.hiding.columns import ERASED
+from governance.privacy.hiding.stored_json import iter_strings
 from signpost.exports.rich_text import linkify
 
 # Minimum lengths of text, names and document paragraphs that are distinctive enough to search for widely.
@@ -22,7 +25,6 @@ _TWO_WORDS = re.compile(r"[^\W\d]{2}\S*\s+[^\W\d]{2}")
 # A briefing note replaces this opening with the priority's number.
 ORIGIN_OPENING = "This priority "
 
-
 # Characters that are typed interchangeably.
 _EQUIVALENTS = {
     **dict.fromkeys("‘’ʼ`´", "'"),
@@ -30,74 +32,53 @@ _EQUIVALENTS = {
     **dict.fromkeys("‐‑‒–—−", "-"),
     **dict.fromkeys("\u00ad\u200b\u200c\u200d\u2060\ufeff", ""),  # zero-width
 }
-# HTML tags. A block tag counts as a space, and any other tag may fall inside a word. Attributes, such as a link's
-# URL, are searched after the text.
-_BLOCK = (
-    "address|article|aside|blockquote|br|caption|dd|div|dl|dt|figcaption|figure|footer|h[1-6]|header|hr|li|main|nav|ol|p|pre|"
-    "section|table|tbody|td|tfoot|th|thead|tr|ul"
-)
-_TAG = re.compile(rf"</?(?:({_BLOCK})|[a-z][a-z0-9-]*)(\s[^<>]*)?/?>")
-# Whitespace, including its HTML and JSON escapes, and escaped characters.
-_SPACES = r"(?:\s|&nbsp;|\\[nrt])+"
-_ESCAPED = {"&amp;": "&", "&lt;": "<", "&gt;": ">", "&quot;": '"', "&#39;": "'", "&#x27;": "'", '\\"': '"'}
-_ESCAPE = re.compile("|".join([r"&nbsp;|\\[nrt]", *map(re.escape, _ESCAPED)]))
 _EQUIVALENT = re.compile(f"[{''.join(_EQUIVALENTS)}]")
 # Unicode has no combining characters below U+0300 (Combining Diacritical Marks).
 _MAY_BE_AN_ACCENT = re.compile("[\u0300-\U0010ffff]")
-_SPACE_OR_CHARACTER = re.compile("|".join([_SPACES, *map(re.escape, _ESCAPED), "."]), re.DOTALL)
-
-
-def normalize_text(text: str) -> str:
-    """Normalise text for comparison: strip tags and accents, fold case, and unify spaces, quotes and hyphens."""
-    return _fold(_strip_tags(text))
-
-
-def _fold(text: str) -> str:
-    text = _unify_punctuation(_with_single_spaces(text))
-    if not text.isascii():
-        text = _unify_punctuation(_MAY_BE_AN_ACCENT.sub(_drop_combining, unicodedata.normalize("NFKD", text)))
-    return text.casefold()
-
-
+# What `_fold()` changes, apart from the case of ASCII letters: spaces, and a character with any accents after it.
+_FOLDED = re.compile(r"\s+|.[\u0300-\u036f]+|[^\x00-\x7f]|`")
+_WORD = re.compile(r"[^\W_]+")
+_NOT_A_WORD = re.compile(r"[\W_]+")
 # Matches the text before the first word of a sentence, line, list item or paragraph.
 _SENTENCE_START = re.compile(r"(?:\n(?:- |#+ )?|[.!?:]\s|<(?:p|li|td|h\d)>)\s*\Z")
 _LOOKBEHIND = 8
 # Matches the text after the last word of one.
 _SENTENCE_END = re.compile(r"\s*(?:\Z|\n|</(?:p|li|td|h\d)>)|(?<=[.!?])\s")
 
-# An erasure normalises all stored text, so each step below uses operations implemented in C.
+
+def normalize_text(text: str) -> str:
+    """Normalise text for comparison: strip tags and accents, fold case, and unify spaces, quotes and hyphens."""
+    return _fold(markup.decode_entities(markup.strip_tags(text)))
 
 
-def _strip_tags(text: str, block: str = " ") -> str:
-    return _split_markup(text, block)[0]
+@lru_cache(maxsize=32)
+def searchable_text(stored: str) -> str:
+    """Return all that a person could read in some text, HTML or JSON, normalised.
+
+    It is cached because it is compared with every withheld text.
+    """
+    return _fold("\0".join(text for string in iter_strings(stored) for text in markup.read_texts(string.text)))
 
 
-def _split_markup(text: str, block: str = " ") -> tuple[str, str]:
-    """Return the text without its tags, and the tags' attributes."""
-    if "<" not in text:
-        return text, ""
-    parts = _TAG.split(text)  # repeating: text, block tag name, attributes
-    attributes = "<".join(["", *filter(None, parts[2::3])])
-    parts[1::3] = [block if tag else "" for tag in parts[1::3]]
-    parts[2::3] = [""] * len(parts[2::3])
-    return "".join(parts), attributes
+def squash(normalized: str) -> str:
+    """Keep only the letters and digits. Text cannot match unless its squashed form has the matcher's `clue`."""
+    return _NOT_A_WORD.sub("", normalized)
 
 
-def _source_positions(text: str) -> list[int | None]:
-    """Map each character of `_split_markup()`'s output to its index in `text`, or None for separators."""
-    between: list[int | None] = []
-    attributes: list[int | None] = []
-    end = 0
-    for mark in _TAG.finditer(text):
-        between += [*range(end, mark.start()), *([None] if mark[1] else [])]
-        attributes += [None, *range(*mark.span(2))] if mark[2] else []
-        end = mark.end()
-    return [*between, *range(end, len(text)), *attributes]
+def read_address(address: str) -> str:
+    """Normalise a web address, email address or file name."""
+    return _fold(unquote(address))
+
+
+def _fold(text: str) -> str:
+    # A search normalises all stored text, so each step uses operations implemented in C.
+    text = _unify_punctuation(_with_single_spaces(text))
+    if not text.isascii():
+        text = _unify_punctuation(_MAY_BE_AN_ACCENT.sub(_drop_combining, unicodedata.normalize("NFKD", text)))
+    return text.casefold()
 
 
 def _with_single_spaces(text: str) -> str:
-    if "&" in text or "\\" in text:
-        text = _ESCAPE.sub(lambda match: _ESCAPED.get(match[0], " "), text)
     start, end = (" " if edge.isspace() else "" for edge in (text[:1], text[-1:]))
     inside = " ".join(text.split())
     return f"{start}{inside}{end}" if inside else start
@@ -111,19 +92,12 @@ def _drop_combining(match: re.Match[str]) -> str:
     return "" if unicodedata.combining(match[0]) else match[0]
 
 
-@lru_cache(maxsize=4096)
-def _plain(character: str) -> str:
-    """Normalise one character or run of whitespace, to map match positions back to the original text."""
-    return _fold(character)
+@lru_cache(maxsize=8)
+def _fold_with_positions(text: str) -> markup.Passage:
+    return markup.to_passage(text).decode(_FOLDED, lambda match: _fold(match[0]))
 
 
-@lru_cache(maxsize=32)
-def searchable_text(text: str) -> str:
-    """Return the normalised text to search. It is cached because it is compared with every withheld text."""
-    return _fold("".join(_split_markup(text)))
-
-
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class TextMatcher:
     """A matcher for one withheld text, however it is typed.
 
@@ -132,73 +106,132 @@ class TextMatcher:
     """
 
     said: str
-    notice: str
-    within: frozenset[str]
+    notice: str = ERASED
+    within: frozenset[str] = frozenset()
     is_short: bool = False
-    plain: str = field(init=False)
-    words: re.Pattern[str] = field(init=False)
-    address: str = field(init=False)
 
-    def __post_init__(self) -> None:
-        """Compile a whole-word pattern."""
-        object.__setattr__(self, "address", slugify(self.said))
-        plain = normalize_text(self.said).strip()
-        object.__setattr__(self, "plain", plain)
-        start, end = (r"\b" if character.isalnum() else "" for character in (plain[0], plain[-1]))
-        object.__setattr__(self, "words", re.compile(f"{start}{re.escape(plain)}{end}"))
+    @cached_property
+    def plain(self) -> str:
+        return normalize_text(self.said).strip()
 
-    def is_in(self, text: str) -> bool:
-        """Return whether `text` contains a match, ignoring scope."""
-        normalized = searchable_text(text)
+    @cached_property
+    def clue(self) -> str:
+        return squash(self.plain)
+
+    @cached_property
+    def slug(self) -> str:
+        return slugify(self.said)
+
+    @property
+    def is_one_word(self) -> bool:
+        return " " not in self.plain
+
+    @cached_property
+    def words(self) -> re.Pattern[str]:
+        """The pattern for normalised text. It matches only whole words, so that "Mia" leaves "Miami"."""
+        start = r"(?<![^\W_])" if self.plain[0].isalnum() else ""
+        end = r"(?![^\W_])" if self.plain[-1].isalnum() else ""
+        return re.compile(f"{start}{re.escape(self.plain)}{end}")
+
+    @cached_property
+    def _address(self) -> re.Pattern[str]:
+        return re.compile(_join_words(self.plain, r"[\W_]*"))
+
+    def is_in(self, stored: str) -> bool:
+        """Return whether some text, HTML or JSON contains a match, ignoring scope."""
+        normalized = searchable_text(stored)
         return self.plain in normalized and bool(self.words.search(normalized))
+
+    def is_in_address(self, normalized: str) -> bool:
+        """Return whether a normalised address has the words, however they are joined: "ZoeOQuill2", "zoe-oquills"."""
+        return has_letters(self.clue) and self.clue in squash(normalized) and bool(self._address.search(normalized))
 
     def is_repeated_in(self, text: str, belongs: Callable[[], frozenset[str]]) -> bool:
         """Return whether `text` contains a match and its row is in scope. `belongs` is called only if needed."""
         return self.is_in(text) and (not self.within or bool(self.within & belongs()))
 
-    def is_in_slug(self, address: str, belongs: Callable[[], frozenset[str]]) -> bool:
+    def is_in_slug(self, slug: str, belongs: Callable[[], frozenset[str]]) -> bool:
         """Return whether a slug contains the text and its row is in scope."""
-        is_part = has_letters(self.address) and f"-{self.address}-" in f"-{address}-"
+        is_part = has_letters(self.slug) and f"-{self.slug}-" in f"-{slug}-"
         return is_part and (not self.within or bool(self.within & belongs()))
 
+    def find(self, text: str) -> list[markup.Span]:
+        """Return where each match is in some decoded text."""
+        if not self.words.search(_fold(text)):
+            return []
+        folded = _fold_with_positions(text)
+        return [folded.locate(*match.span()) for match in self.words.finditer(folded.text.lower())]
+
     def replace_in(self, text: str) -> str:
-        """Replace each match with the notice, preserving markup.
+        """Replace each match with the notice, keeping the markup balanced."""
+        spans = [passage.locate(*span) for passage in markup.read_passages(text) for span in self.find(passage.text)]
+        edits = []
+        for start, end in spans:
+            first, *rest = markup.split_around_tags(text, start, end)
+            edits += [Edit(*first, self._word_notice(text, start, end)), *(Edit(*piece, "") for piece in rest)]
+        return apply_edits(text, edits)
 
-        The notice is capitalised at the start of a sentence or line, and bracketed if it is a sentence inside
-        another.
-        """
-        characters = list(text)
-        for places in self._match_positions(text):
-            first = places[0]
-            last = places[-1]
-            before = ("\n" if first <= _LOOKBEHIND else "") + text[max(0, first - _LOOKBEHIND) : first]
-            begins = _SENTENCE_START.search(before)
-            is_within = self.notice.endswith(".") and not (begins and _SENTENCE_END.match(text, last + 1))
-            notice = f"[{self.notice[:-1]}]" if is_within else self.notice
-            for place in places:
-                characters[place] = ""
-            characters[first] = notice[:1].upper() + notice[1:] if begins else notice
-        return "".join(characters)
+    def _word_notice(self, text: str, start: int, end: int) -> str:
+        """Capitalise the notice at the start of a sentence or line, and bracket it if it is inside another sentence."""
+        before = ("\n" if start <= _LOOKBEHIND else "") + text[max(0, start - _LOOKBEHIND) : start]
+        begins = _SENTENCE_START.search(before)
+        is_within = self.notice.endswith(".") and not (begins and _SENTENCE_END.match(text, end))
+        notice = f"[{self.notice[:-1]}]" if is_within else self.notice
+        return notice[:1].upper() + notice[1:] if begins else notice
 
-    def find_in(self, text: str) -> list[str]:
-        """Return each match exactly as it appears in `text`."""
-        places = self._match_positions(text) if self.is_in(text) else ()
-        return [text[place[0] : place[-1] + 1] for place in places]
 
-    def _match_positions(self, text: str) -> Iterator[list[int]]:
-        """Yield the character indexes of each match in `text`."""
-        token_indexes: list[int] = []
-        ends = [0]
-        for number, token in enumerate(_SPACE_OR_CHARACTER.findall("".join(_split_markup(text)))):
-            token_indexes += [number] * len(_plain(token))
-            ends.append(ends[-1] + len(token))
-        token_indexes.append(len(ends) - 1)
-        positions = _source_positions(text)
-        for match in self.words.finditer(searchable_text(text)):
-            # Include the combining accents of the last letter.
-            last = max(token_indexes[match.end() - 1] + 1, token_indexes[match.end()])
-            places = positions[ends[token_indexes[match.start()]] : ends[last]]
-            yield [place for place in places if place is not None]
+class NameMatcher(TextMatcher):
+    """A matcher for a name or phrase that an officer typed."""
+
+    @cached_property
+    def words(self) -> re.Pattern[str]:
+        """A full name also matches as it is written in a file name, which is where a picture's title comes from."""
+        spaced = TextMatcher(self.said).words
+        if self.is_one_word or not has_letters(self.clue):
+            return spaced
+        joined = _join_words(self.plain, "[-_.']?")
+        return re.compile(f"{spaced.pattern}|{joined}")
+
+    def find(self, text: str) -> list[markup.Span]:
+        """One word with a capital skips lower case: Will is not "will"."""
+        spans = super().find(text)
+        if not self.is_one_word or self.said.islower():
+            return spans
+        return [(start, end) for start, end in spans if not text[start:end].islower()]
+
+
+def _join_words(plain: str, separator: str) -> str:
+    """Return a pattern for the words between other letters. A slug loses the apostrophe before a final "s"."""
+    words = _WORD.findall(plain)
+    possessive = "s?" if len(words) > 1 else ""
+    return rf"(?<![^\W\d_]){separator.join(words)}{possessive}(?![^\W\d_])"
+
+
+class Edit(NamedTuple):
+    """A span of some text, and what replaces it."""
+
+    start: int
+    end: int
+    text: str
+
+
+def drop_overlaps(edits: Iterable[Edit]) -> list[Edit]:
+    """Return the edits in order, without any that starts inside another."""
+    kept: list[Edit] = []
+    for edit in sorted(edits, key=lambda edit: (edit.start, -edit.end)):
+        if not kept or edit.start >= kept[-1].end:
+            kept.append(edit)
+    return kept
+
+
+def apply_edits(text: str, edits: Iterable[Edit]) -> str:
+    """The one replacement. Every character outside the edits is kept as it was."""
+    pieces = []
+    done = 0
+    for edit in drop_overlaps(edits):
+        pieces += [text[done : edit.start], edit.text]
+        done = edit.end
+    return "".join(pieces) + text[done:]
 
 
 def has_letters(address: str) -> bool:
@@ -206,32 +239,9 @@ def has_letters(address: str) -> bool:
     return any(character.isalpha() for character in address)
 
 
-def redact_json(value: Any, copies: Iterable[TextMatcher]) -> Any:
-    """Replace every match in a JSON value with its notice."""
-
-    def read(text: str) -> str:
-        for matcher in copies:
-            text = matcher.replace_in(text) if matcher.is_in(text) else text
-        return text
-
-    return map_strings(value, read)
-
-
-def map_strings(value: Any, read: Callable[[str], str]) -> Any:
-    """Apply `read` to every string in a JSON value."""
-    match value:
-        case str():
-            return read(value)
-        case list():
-            return [map_strings(item, read) for item in value]
-        case dict():
-            return {name: map_strings(item, read) for name, item in value.items()}
-    return value
-
-
-def split_paragraphs(markup: str) -> list[str]:
+def split_paragraphs(html: str) -> list[str]:
     """Return the text of each paragraph, heading, list item and table cell. HTML entities stay escaped."""
-    lines = _strip_tags(markup, block="\n").splitlines()
+    lines = markup.strip_tags(html).splitlines()
     return [line.strip() for line in lines if line.strip()]
 
 

@@ -19,8 +19,9 @@ from governance.privacy.hiding.context import get_redactor, officer_reader, publ
 from governance.privacy.hiding.hidden import Hidden, withheld_from_all
 from governance.privacy.hiding.indicators import hide_indicators, hide_small_counts
 from governance.privacy.hiding.kinds import KINDS
-from governance.privacy.hiding.matching import has_letters, map_strings
+from governance.privacy.hiding.matching import has_letters
 from governance.privacy.hiding.related_rows import repeat_scopes
+from signpost.blocks.raw_data import map_strings
 
 
 class Redactor:

@@ -266,8 +266,7 @@ class OfficerRedactor(Redactor):
         with unredacted():
             if not (self.rights.wholly or self.hidden or visibility.PRIVATE_ANSWER in str(payload.canonical)):
                 return payload
-            text = str(payload.canonical).replace('\\"', '"')
-            placeholder = self.keeps_back(payload.entry.subject, text)
+            placeholder = self.keeps_back(payload.entry.subject, str(payload.canonical))
         if placeholder:
             set_redacted(payload, "canonical", placeholder)
         return payload

@@ -23,19 +23,22 @@ from wagtail.embeds.models import Embed
 from wagtail.fields import StreamField
 from wagtail.models import APIToken, Comment, CommentReply, UploadedFile
 
-from cms.integrations.personal_data import actions, checks
-from cms.integrations.personal_data.forms import EraseNameForm, NameInPlace
+from cms.integrations.personal_data import checks
 from cms.integrations.personal_data.places import Places
-from cms.integrations.personal_data.registry import OLD_PAGE_COPY, Cell, list_rules, list_text_fields
-from cms.integrations.personal_data.rules import DEFAULT, FILES, Action
+from cms.integrations.personal_data.registry import OLD_PAGE_COPY, list_rules, list_text_fields
+from cms.integrations.personal_data.rules import FILES, Action
 from cms.models import FormerFilename, JobRun, NewsPage, OldPage, SiteImport, User
 from cms.site_import import stored_copies
+from governance.documents.pages import GovernedPage
 from governance.models import Appointment, Post
+from governance.privacy.erasure.cells import Cell
+from governance.privacy.erasure.governed import Owners
 from governance.privacy.subject_access import search_by_name
 from localoffer.models import BankHoliday, Claim, ListingMerge, SafeguardingAlert, Service, Source, Term, TermMapping
 from search.documents import SearchDocument
 from search.indexing.actions import rebuild
 from search.models import CrisisInstruction
+from tests.cms.integrations import support
 from tests.governance.support.database_dump import dump_rows
 
 SURNAME = "Quernby"
@@ -87,6 +90,8 @@ def plant_names(wanted):
         for field in fields:
             if (field.max_length or 99) < len(f"Qaaa {SURNAME}"):
                 continue
+            if issubclass(model, GovernedPage):  # Two officers erase these.
+                continue
             if not (row := choose_row(model, field, places)):
                 empty.add(model._meta.label)
                 continue
@@ -101,10 +106,9 @@ def plant_names(wanted):
 def choose_row(model, field, places):
     conditions = [rule.when for rule in list_rules(model, field.name) if rule.when]
     for row in model._base_manager.order_by("-pk"):
-        if (
-            not any(when(row) for when in conditions)
-            and places.locate_cell(Cell(row, field, "", DEFAULT)) not in places.governed
-        ):
+        cell = Cell(row, field, "")
+        is_governed = Owners().get_subject(cell) or places.locate_cell(cell) in places.governed
+        if not is_governed and not any(when(row) for when in conditions):
             return row
     return None
 
@@ -162,8 +166,7 @@ def build_plain_document(service, *args):
 
 def erase_everywhere(name):
     officer = Appointment.objects.filter(post=Post.DATA_PROTECTION_OFFICER).latest("pk").person
-    form = EraseNameForm(about=NameInPlace(name, ""))
-    actions.erase_name(name=name, places=[place for place, _ in form.fields["places"].choices], by=officer)
+    support.erase_everywhere(name, officer)
 
 
 def test_a_name_is_found_in_every_column(site):

@@ -31,12 +31,14 @@ from localoffer.models import (
     Patch,
     Phone,
     Provider,
+    Schedule,
     Service,
     SharedContact,
     Source,
 )
 from localoffer.providers.editable_fields.base import NEW
 from tests import accounts
+from tests.cms.integrations.support import SEARCH, erase_from_first_result, tick_all
 from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.support import officers, prior_approvals
@@ -49,7 +51,6 @@ from tests.localoffer.support.feeds import a_service, at_a_place
 from tests.signpost.hidden_content.support import build_pdf, show_text
 
 pytestmark = pytest.mark.django_db
-SEARCH = "/admin/governance/subject-access/"
 NAME = "Zoë O'Quernby"
 DETAILS = {"name": NAME, "email": "z.oquernby@example.org", "phone": "07700 900461"}
 DESCRIPTION = f"Run by {NAME} from her home."
@@ -90,14 +91,8 @@ def plan_import(name, **values):
     return populate_plan(create_plan(source=source), [a_service(name, **values)])
 
 
-def erase(officer, name=NAME, *, tick_all=False):
-    """Follow the first result's link, and submit its form as it is or with every box ticked."""
-    url = page(officer, SEARCH, name=name).select_one(".governance-list a[href*='/erase/']")["href"]
-    values = {}
-    for box in page(officer, url).select(".governance-form input[type=checkbox]"):
-        if tick_all or box.has_attr("checked"):
-            values.setdefault(box["name"], []).append(box["value"])
-    assert officer.post(url, values).url == SEARCH
+def erase(officer, name=NAME, **options):
+    erase_from_first_result(officer, name, **options)
 
 
 def find_traces():
@@ -135,11 +130,11 @@ def test_one_erasure_clears_every_copy(officer, user, client, tmp_path):
     assert {"localoffer_planrow", "localoffer_patchrow", "localoffer_listingmerge"} <= find_traces()
     assert "Puffins" in editor.get(reverse("admin_find"), {"q": "Quernby"}).text
 
-    erase(officer)
+    erase(officer, tick=tick_all)
 
     assert find_traces() == set()
     assert "Puffins" not in editor.get(reverse("admin_find"), {"q": "Quernby"}).text
-    assert "No matching records" in officer.get(SEARCH, {"name": "Quernb"}).text
+    assert "No matching records" in officer.get(SEARCH, {"name": "Quernby"}).text
     assert "Puffins" not in titles(page(client, q="O'Quernby"))
     assert "Ask [erased] on [erased]." in client.get(kept.get_absolute_url()).text
     assert "quernb" not in str(oruk_feed.get(client, f"/services/{kept.pk}")).lower()
@@ -190,10 +185,9 @@ def test_a_name_in_imported_text_is_found_and_erased_everywhere(officer, user, c
     assert "unpublished imported data: “Spoke to ZOE O’QUERNBY in June”" in results.text
     url = results.a["href"]
     form = page(officer, url).select_one(".governance-form")
-    assert "Becomes: “Run by [erased] from her home. Bring a towel.”" in form.text
+    assert f"Run by {NAME} from her home." in [quote.text for quote in form.select(".erasure-mentions__quote")]
     assert "Imported from Family Information Service." in form.text
-    places = [box["value"] for box in form.select("input[name=places]")]
-    assert officer.post(url, {"places": places}).url == SEARCH
+    assert officer.post(url, {"mentions": [box["value"] for box in form.select("input[name=mentions]")]}).url == SEARCH
 
     assert find_traces() == set()
     assert "No matching records" in officer.get(SEARCH, {"name": NAME}).text
@@ -210,16 +204,64 @@ def test_a_name_in_imported_text_is_found_and_erased_everywhere(officer, user, c
     assert integrity.verify().is_whole
 
 
-def test_an_erased_name_comes_back_only_when_its_source_changes(officer, user, tmp_path):
+def test_a_changed_row_in_a_later_import_does_not_publish_the_name_again(officer, user, tmp_path, client):
     apply(plan=plan_sheet(tmp_path), by=user)
-    erase(officer, tick_all=True)
+    erase(officer, tick=tick_all)
 
     apply(plan=plan_sheet(tmp_path), by=user)
     assert find_traces() == set()
 
     apply(plan=plan_sheet(tmp_path, description=f"{DESCRIPTION} All welcome."), by=user)
-    assert NAME in Service.objects.get(name="Puffins").description
-    assert search_by_name(NAME)
+    listing = Service.objects.get(name="Puffins")
+    assert listing.description == "Run by [erased] from her home."
+    published = client.get(listing.get_absolute_url()).text + str(oruk_feed.get(client, f"/services/{listing.pk}"))
+    assert "[erased] Ltd" in published
+    assert "quernb" not in published.lower()
+
+
+def test_an_imported_columns_heading_is_erased(officer, user, tmp_path):
+    (tmp_path / "rota.csv").write_text("Name,Description,Li,Quernby\nPuffins,A lively club.,Monday,Friday\n")
+    source = Source.objects.create(name="Rota")
+    apply(plan=populate_plan(create_plan(source=source, place=str(tmp_path / "rota.csv"))), by=user)
+
+    erase(officer, "Quernby", tick=tick_all)
+    erase(officer, "Li", tick=tick_all)
+
+    assert find_traces() == set()
+    assert search_by_name("Li") == []
+    listing = Service.objects.get()
+    assert listing.description == "A lively club."
+    assert "Monday" in str(listing.extra)
+    assert "Friday" in str(listing.extra)
+
+
+def test_a_day_code_and_a_date_are_left(officer):
+    listing = add_listing(description="Ask Mo or May. We open on 3 May 2027.")
+    Schedule.objects.create(service=listing, freq="WEEKLY", byday="MO")
+
+    erase(officer, "Mo", tick=tick_all)
+    erase(officer, "May", tick=lambda label: "2027" not in label)
+
+    assert Service.objects.get().description == "Ask [erased] or [erased]. We open on 3 May 2027."
+    assert {Schedule.objects.get().byday, Schedule.history.get().byday} == {"MO"}
+
+
+def test_each_account_that_would_be_deleted_has_its_own_tick(officer):
+    for email in ("mia@example.org", "mia@example.com"):
+        Provider.objects.create(email=email, joined_on=DAY)
+
+    erase(officer, "Mia", tick=lambda label: "example.org" in label)
+
+    assert Provider.objects.get().email == "mia@example.com"
+
+
+def test_a_ticked_website_is_removed_and_an_unticked_one_stays(officer):
+    add_listing("Puffins", url="https://mia.com")
+    add_listing("Terns", url="https://example.org/mia/")
+
+    erase(officer, "Mia", tick=lambda label: "mia.com" in label)
+
+    assert dict(Service.objects.values_list("name", "url")) == {"Puffins": "", "Terns": "https://example.org/mia/"}
 
 
 def test_a_name_is_erased_only_from_the_result_that_was_opened(officer):
@@ -244,7 +286,7 @@ def test_namesakes_in_imports_that_await_review_are_separate_results(officer, us
 @pytest.mark.parametrize(
     ("name", "before", "after"),
     [
-        ("will", "Will will meet Willow.", "[erased] will meet Willow."),
+        ("Will", "Will will meet Willow.", "[erased] will meet Willow."),
         ("mcrae", "Ask McRae or MCRAE.", "Ask [erased] or [erased]."),
         ("robin", "ask robin first", "ask [erased] first"),
         ("Robin Lowe", "See https://example.org/robin-lowe, or ring.", "See [erased], or ring."),
@@ -253,7 +295,7 @@ def test_namesakes_in_imports_that_await_review_are_separate_results(officer, us
 def test_a_name_is_erased_however_it_is_written(officer, name, before, after):
     add_listing(description=before)
 
-    erase(officer, name)
+    erase(officer, name, tick=tick_all)
 
     assert Service.objects.get().description == after
 
@@ -269,22 +311,24 @@ def test_a_shared_contact_keeps_no_trace_of_an_erased_name(officer):
 
 def test_erasing_a_name_deletes_a_contact_who_has_it(officer):
     add_contact(add_listing(description="Ask O'Quernby on 07700 900461."))
-    url = search_by_name("O'Quernby")[-1].url
-    assert f"Contact to delete: {NAME}" in page(officer, url).text
+    assert (
+        f"This contact will be deleted, with every copy: {NAME}"
+        in page(officer, search_by_name("O'Quernby")[0].url).text
+    )
 
-    officer.post(url, editors.form_of(officer, url))
+    erase(officer, "O'Quernby", tick=tick_all)
 
     assert find_traces() == set()
     assert not Contact.objects.exists()
 
 
 def test_markup_in_a_listing_is_shown_as_text_before_erasure(officer):
-    add_listing("<i>Puffins</i>", description=f"<b>Ask</b> {NAME}")
+    add_listing("<i>Puffins</i>", description=f"Ask {NAME} & <Pat>")
 
     form = page(officer, search_by_name(NAME)[0].url).select_one(".governance-form")
 
     assert "<i>Puffins</i>" in form.text
-    assert "<b>Ask</b> [erased]" in form.text
+    assert f"Ask {NAME} & <Pat>" in form.text
 
 
 def test_restoring_a_version_leaves_the_contact_out(officer, user):
@@ -308,7 +352,7 @@ def test_a_successor_a_namesake_and_a_switchboard_stay(officer):
     contact.save()
     add_contact(add_listing("Terns"), email="terns@example.org", phone="")
 
-    erase(officer, DETAILS["email"])
+    erase(officer, DETAILS["email"], tick=lambda label: "another name" not in label)
 
     assert list(Contact.objects.values_list("name", "phone")) == [("Pat Lowe", DETAILS["phone"]), (NAME, "")]
     assert Service.objects.get(pk=listing.pk).description == "Ring 07700 900461."
@@ -327,13 +371,13 @@ def test_a_masked_venue_number_is_erased_and_not_revealed(officer, user):
     assert not Phone.objects.exists()
 
 
-def test_a_first_name_is_erased_only_from_its_own_listing(officer):
-    add_contact(add_listing(description="Will will meet you."), name="Will")
-    add_listing("Terns", description="Will it rain?")
+def test_a_phone_number_finds_its_contact_however_it_is_spaced(officer):
+    add_contact(add_listing(description="Ring (07700) 900-461."))
 
-    erase(officer, "+44 7700 900461")
+    erase(officer, "+44 7700 900461", tick=tick_all)
 
-    assert {each.description for each in Service.objects.all()} == {"[erased] will meet you.", "Will it rain?"}
+    assert not Contact.objects.exists()
+    assert "900" not in Service.objects.get().description
 
 
 def test_a_contact_that_was_only_proposed_can_be_erased(officer):
@@ -366,7 +410,7 @@ def test_results_and_exports_say_how_to_remove_each_match(officer, django_captur
     held = officer.get(SEARCH, {"name": "quernby", "as": "json"}).json()["held"]
     exported = officer.get(SEARCH, {"name": "quernby", "as": "csv"}).text
 
-    assert [each["subject"].partition(":")[0] for each in held] == ["contact", "comment", "annualreport", "file"]
+    assert [each["subject"].partition(":")[0] for each in held] == ["directory", "annualreport", "comment", "file"]
     assert "Ask Quernby at the kiosk." in shown
     for each in held:
         assert f"To remove: {each['removal']}" in shown
@@ -378,7 +422,7 @@ def test_results_and_exports_say_how_to_remove_each_match(officer, django_captur
 def test_a_comment_is_erased_from_its_result(officer):
     add_comment(contact=DETAILS["email"])
 
-    erase(officer, DETAILS["email"])
+    officer.post(search_by_name(DETAILS["email"])[0].url)
 
     assert find_traces() == set()
 
@@ -396,7 +440,7 @@ def test_a_safeguarding_comment_is_reported_but_neither_shown_nor_changed(office
 
 
 def test_only_an_information_officer_can_erase():
-    contact = add_contact(add_listing(description=DESCRIPTION))
+    add_contact(add_listing(description=DESCRIPTION))
     comment = add_comment()
     auditor = accounts.signed_in("Auditor")
     outsider = registers.save_record(row=Person(name="Pat Lowe"), by=making.BY)
@@ -404,9 +448,7 @@ def test_only_an_information_officer_can_erase():
     for match in search_by_name(NAME):
         assert auditor.get(match.url).url == reverse("wagtailadmin_home")
     with raises_code(ActionError, "not_data_protection_officer"):
-        actions.erase_contact(names=["zoe o'quernby"], places=[str(contact.service_id)], by=outsider)
-    with raises_code(ActionError, "not_data_protection_officer"):
-        actions.erase_name(name=NAME, places=[str(contact.service_id)], by=outsider)
+        actions.erase_name(name=NAME, mentions=[mention.key for mention in actions.find_mentions(NAME)], by=outsider)
     with raises_code(ActionError, "not_data_protection_officer"):
         actions.erase_comment(comment=comment, by=outsider)
 
@@ -416,7 +458,7 @@ def test_an_empty_form_erases_nothing(officer):
     add_listing("Terns", description=DESCRIPTION)
 
     assert [officer.post(match.url).status_code for match in search_by_name(NAME)] == [422, 422]
-    assert officer.post(reverse("erase-name", args=["elsewhere"], query={"name": " "})).status_code == 404
+    assert officer.post(reverse("erase-name", query={"name": " "})).status_code == 404
     assert Contact.objects.exists()
     assert Service.objects.get(name="Terns").description == DESCRIPTION
 

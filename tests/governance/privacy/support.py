@@ -2,8 +2,10 @@
 
 from wagtail.models import Comment, CommentReply
 
+from governance.core.ledger.serializers import subject_of
 from governance.models import ErasureRequest, Withholding
 from governance.privacy.actions import erase
+from governance.privacy.erasure import plan
 from governance.privacy.redaction import actions as redaction_actions
 
 ERASURE_DETAILS = {"basis": ErasureRequest.Basis.PERSON, "reason": "The family asked in writing."}
@@ -15,8 +17,15 @@ def withhold(row, by, part=""):
     return redaction_actions.withhold(subject=row, part=part, ground=Withholding.Ground.PERSONAL, by=by)
 
 
+def list_mention_keys(person, *, only_in=None):
+    mentions = plan.find_person_mentions(person)
+    return [mention.key for mention in mentions if only_in is None or mention.record.key == subject_of(only_in)]
+
+
 def erase_row(row, monitoring, protection, **overrides):
-    request = erase.request_erasure(subject=row, by=protection, **ERASURE_DETAILS | overrides)
+    """Tick every mention of a person's name, unless `mentions` is given."""
+    details = ERASURE_DETAILS | {"mentions": list_mention_keys(row)} | overrides
+    request = erase.request_erasure(subject=row, by=protection, **details)
     return erase.approve_erasure(request=request, by=monitoring)
 
 

@@ -41,7 +41,7 @@ from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.factories.files import pdf
 from tests.factories.governance import BY, LONG_AGO
-from tests.governance.privacy.support import ERASURE_DETAILS, erase_row, withhold
+from tests.governance.privacy.support import ERASURE_DETAILS, erase_row, list_mention_keys, withhold
 from tests.governance.support import approval_rounds, todo
 from tests.governance.support.database_dump import dump_rows, rows_containing
 
@@ -335,11 +335,12 @@ class TestValidation:
             meeting=making.item(send_board).meeting, text="Nia Nurse spoke.", by=send_board.clerk
         )
         placed = dispose.place_hold(subject=minutes, reason="An inquiry sits.", by=protection)
-        with pytest.raises(ActionError, match=rf"minutes:{minutes.pk}, .*An inquiry sits"):
-            erase.request_erasure(subject=person, by=protection, **ERASURE_DETAILS)
+        details = ERASURE_DETAILS | {"mentions": list_mention_keys(person)}
+        with pytest.raises(ActionError, match=rf"minutes:{minutes.pk}.*An inquiry sits"):
+            erase.request_erasure(subject=person, by=protection, **details)
 
         dispose.lift_hold(placed=placed, reason="It is over.", by=protection)
-        request = erase.request_erasure(subject=person, by=protection, **ERASURE_DETAILS)
+        request = erase.request_erasure(subject=person, by=protection, **details)
         dispose.place_hold(subject=minutes, reason="A claim came in.", by=protection)
 
         with raises_code(ActionError, "related_record_needed"):

@@ -22,17 +22,19 @@ from governance.meetings.minutes.actions import minutes as minutes_actions
 from governance.models import (
     Membership,
     Minutes,
+    PendingErasure,
     Person,
     Seat,
 )
 from governance.privacy.actions import erase
+from governance.privacy.erasure import governed
 from governance.privacy.hiding.columns import ERASED
 from governance.privacy.hiding.reader import as_the_public
 from governance.states import EditionState
 from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.factories.governance import BY, LONG_AGO
-from tests.governance.privacy.support import ERASURE_DETAILS, erase_row
+from tests.governance.privacy.support import ERASURE_DETAILS, erase_row, list_mention_keys, withhold
 from tests.governance.support import approval_rounds
 from tests.governance.support.database_dump import rows_containing
 
@@ -77,7 +79,7 @@ def test_namesake_keeps_their_name_and_mentions(monitoring, protection, send_boa
         for _ in range(2)
     )
 
-    erase_row(gone, monitoring, protection, also_in=[f"minutes:{mentions_gone.pk}"])
+    erase_row(gone, monitoring, protection, mentions=list_mention_keys(gone, only_in=mentions_gone))
 
     for row in (gone, chair, mentions_gone, mentions_chair):
         row.refresh_from_db()
@@ -86,43 +88,55 @@ def test_namesake_keeps_their_name_and_mentions(monitoring, protection, send_boa
     assert integrity.verify().problems == ()
 
 
+def test_a_mention_written_after_the_request_is_not_erased_unseen(monitoring, protection, send_board):
+    gone = registers.save_record(row=Person(name="David Smith"), by=BY)
+
+    def write(text):
+        minutes_actions.write_minutes(meeting=making.item(send_board).meeting, text=text, by=send_board.clerk)
+
+    write("David Smith spoke.")
+    request = erase.request_erasure(subject=gone, mentions=list_mention_keys(gone), by=protection, **ERASURE_DETAILS)
+    write("David Smith left.")
+
+    erase.approve_erasure(request=request, by=monitoring)
+
+    assert {minutes.text for minutes in Minutes.objects.all()} == {f"{ERASED} spoke.", "David Smith left."}
+
+
+def test_a_refused_request_does_not_keep_the_name(monitoring, protection, send_board):
+    minutes_actions.write_minutes(meeting=making.item(send_board).meeting, text="Li spoke.", by=send_board.clerk)
+    keys = [mention.key for mention in governed.find_mentions(["Li"])]
+    request = erase.request_name_erasure(names=["Li"], mentions=keys, by=protection, **ERASURE_DETAILS)
+    assert PendingErasure.objects.get().names == ["Li"]
+
+    erase.refuse_erasure(request=request, reason="The law keeps it.", by=monitoring)
+
+    assert not PendingErasure.objects.exists()
+    assert Minutes.objects.get().text == "Li spoke."
+
+
+def test_a_redacted_record_is_erased_with_its_copies_and_not_by_its_mentions(monitoring, protection, send_board):
+    decision = making.settle(
+        send_board, making.record(send_board, making.item(send_board), wording="That Li Wei move.")
+    )
+    withhold(decision, monitoring)
+    keys = [mention.key for mention in governed.find_mentions(["Li Wei"])]
+
+    with raises_code(ActionError, "related_record_needed"):
+        erase.request_name_erasure(names=["Li Wei"], mentions=keys, by=protection, **ERASURE_DETAILS)
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("since", ["a text", "a namesake"])
-def test_mentions_of_shared_name_must_be_reviewed(monitoring, protection, send_board, since):
-    """This includes text written after the request, and a namesake added after it."""
-    gone, meeting = registers.save_record(row=Person(name="David Smith"), by=BY), making.item(send_board).meeting
-
-    def enter_a_namesake():
-        registers.save_record(row=Person(name="David Smith"), by=BY)
-
-    def write():
-        minutes_actions.write_minutes(meeting=meeting, text="David Smith spoke.", by=send_board.clerk)
-
-    first, then = (enter_a_namesake, write) if since == "a text" else (write, enter_a_namesake)
-    first()
-    request = erase.request_erasure(subject=gone, by=protection, **ERASURE_DETAILS)
-    then()
-    minutes = Minutes.objects.get()
-    with raises_code(ActionError, "namesakes_unreviewed") as raised:
-        erase.approve_erasure(request=request, by=monitoring)
-    assert f"(minutes:{minutes.pk})" in str(raised.value)
-
-    erase.refuse_erasure(request=request, reason="To be asked anew.", by=monitoring)
-    erase_row(gone, monitoring, protection, also_in=[f"minutes:{minutes.pk}"])
-
-    assert Minutes.objects.get().text == f"{ERASED} spoke."
-
-
-@pytest.mark.slow
-def test_name_is_erased_from_page_which_can_be_resubmitted(monitoring, protection, cast, lead):
-    person = registers.save_record(row=Person(name="Zoé Nurse"), by=BY)
-    edition = approval_rounds.draft(cast, "Zoé Nurse leads. Every child is heard.")
+@pytest.mark.parametrize("name", ["Zoé Nurse", "Nia O’Quill"])
+def test_name_is_erased_from_page_which_can_be_resubmitted(monitoring, protection, cast, lead, name):
+    person = registers.save_record(row=Person(name=name), by=BY)
+    edition = approval_rounds.draft(cast, f"“{name} helped us.” Every child is heard.")
     submission = approval_rounds.submit(cast, edition)
+    assert any(row.startswith("wagtailcore_revision") for row in rows_containing(name))
 
     erase_row(person, monitoring, protection)
 
-    assert rows_containing("Zoé Nurse") == []
-    assert rows_containing("Zo\\u00e9 Nurse") == []
+    assert rows_containing(name) == []
     submission.refresh_from_db()
     assert decision_base.validate_submitted_text(submission) == []
     submit.return_to_draft(edition=edition, reason="A name was erased.", by=cast.lead)

@@ -112,7 +112,7 @@ def test_finds_a_name_in_a_draft_and_its_revisions():
     matches = subject_access.search_by_name("zoe o'quill", body=cast.board)
 
     assert [(match.kind, match.says) for match in matches] == [
+        ("draft", "in an earlier version of “Strategy 2026”: Zoë O’Quill waited."),
         ("draft", "in “Strategy 2026”: Ask Zoe O'Quill."),
-        ("draft", "in an earlier version of “Strategy 2026”: Zoë\xa0O’Quill waited."),
     ]
     assert subject_access.search_by_name("Quill", until=date(2020, 1, 1)) == []

@@ -18,7 +18,10 @@ from governance.states import Outcome
 from tests import accounts
 from tests.factories import governance as making
 from tests.factories.governance import BY, LONG_AGO
+from tests.governance.privacy.support import list_mention_keys
 from tests.governance.support import officers
+from tests.localoffer.feedback.support import parse_html
+from tests.localoffer.support import editors
 
 pytestmark = pytest.mark.django_db
 
@@ -111,17 +114,26 @@ def test_officer_selects_records_when_name_is_shared(send_board, protection, mon
         )
         for _ in range(2)
     )
-    form = officers.text(client_for(protection).get(action_url("person", gone.pk, "erase")))
-    assert all(f'name="also_in" value="minutes:{each.pk}"' in form for each in (means_gone, means_chair))
-    assert f'value="person:{chair.pk}"' not in form
+    url = action_url("person", gone.pk, "erase")
+    boxes = parse_html(client_for(protection).get(url)).select("input[name=mentions]")
+    assert {box["value"] for box in boxes} == {
+        *list_mention_keys(gone, only_in=means_gone),
+        *list_mention_keys(gone, only_in=means_chair),
+    }
+    assert not any(box.has_attr("checked") for box in boxes)
 
-    data = {"basis": "person", "reason": "They asked.", "also_in": [f"minutes:{means_gone.pk}"]}
-    client_for(protection).post(action_url("person", gone.pk, "erase"), data)
+    data = {"basis": "person", "reason": "They asked.", "mentions": list_mention_keys(gone, only_in=means_gone)}
+    assert client_for(protection).post(url, data).context["form"].has_error("others_stay", "mentions_left")
+    client_for(protection).post(url, data | {"others_stay": "on"})
 
-    shown = officers.text(client_for(monitoring).get(action_url("erasure", ErasureRequest.objects.get().pk, "approve")))
-    assert "Someone else has the same name" in shown
-    assert f"(minutes:{means_gone.pk})" in shown
-    assert f"(minutes:{means_chair.pk})" not in shown
+    url = action_url("erasure", ErasureRequest.objects.get().pk, "approve")
+    approver = client_for(monitoring)
+    assert "The first officer did not tick this, so it stays." in officers.text(approver.get(url))
+    approver.post(url, editors.form_of(approver, url) | {"checked": "on"})
+
+    for row in (means_gone, means_chair, chair):
+        row.refresh_from_db()
+    assert (means_gone.text, means_chair.text, chair.name) == ("[erased] spoke.", "David Smith spoke.", "David Smith")
 
 
 @pytest.mark.slow

@@ -11,9 +11,9 @@ from hypothesis import strategies as st
 from governance.privacy.hiding.columns import ERASED
 from governance.privacy.hiding.matching import TextMatcher, matchers_for, normalize_text
 
-SPACES = re.compile(r"(?:\s|&nbsp;|\\[nrt])+")
+SPACES = re.compile(r"\s+")
 TAG = re.compile("</?(p|br|b|a)( [^<>]*)?>")
-ESCAPED = re.compile("&(?:amp|lt|gt|quot|#39|#x27);")
+ESCAPED = re.compile(r"&#?\w+;")
 EQUIVALENTS = str.maketrans(
     {
         **dict.fromkeys("‘’ʼ`´", "'"),
@@ -48,8 +48,8 @@ TEXTS = st.lists(
 
 
 def reference_normalize(text: str) -> str:
-    text = SPACES.sub(" ", TAG.sub(lambda mark: " " if mark[1] in ("p", "br") else "", text))
-    text = ESCAPED.sub(lambda match: html.unescape(match[0]), text).translate(EQUIVALENTS)
+    text = TAG.sub(lambda mark: " " if mark[1] in ("p", "br") else "", text)
+    text = SPACES.sub(" ", ESCAPED.sub(lambda match: html.unescape(match[0]), text)).translate(EQUIVALENTS)
     text = "".join(each for each in unicodedata.normalize("NFKD", text) if not unicodedata.combining(each))
     return text.translate(EQUIVALENTS).casefold()
 
@@ -66,7 +66,7 @@ def test_matching_agrees_with_reference(words, before, after):
     copy, text = TextMatcher(words, ERASED, frozenset()), f"{before}{words}{after}"
 
     # Tag attributes are searched separately.
-    read = [reference_normalize(each) for each in (text, *(mark[2] for mark in TAG.finditer(text) if mark[2]))]
+    read = [reference_normalize(each) for each in (text, *re.findall('<a href="(.*?)">', text))]
     assert copy.is_in(text) == any(copy.words.search(each) for each in read)
 
 
@@ -101,7 +101,7 @@ def test_replacement_in_attributes():
 def test_paragraphs_match_despite_markup():
     (copy,) = matchers_for("<p>Sam <b>Jones</b> moved to the Elm Road flat.</p>", notice="withheld", is_text=True)
 
-    assert copy.replace_in("Sam Jones moved to the <i>Elm</i> Road flat.") == "Withheld<i></i>"
+    assert copy.replace_in("Sam Jones moved to the <i>Elm</i> Road flat.") == "Withheld"
 
 
 def test_no_combining_characters_below_u0300():
