@@ -4,9 +4,9 @@ from django.urls import path
 from wagtail import hooks
 from wagtail.log_actions import LogActionRegistry
 
+from governance.privacy.actions.erase_row import PAGE_LOG_ACTION
 from governance.privacy.admin import actions, home_tasks, views
 from governance.privacy.admin.registers import ErasureRegisterViewSet, HoldRegisterViewSet
-from governance.privacy.erasure.writing import PAGE_LOG_ACTION
 from governance.ui import site
 from governance.ui.home_tasks import OfficerTasks
 from signpost import features

@@ -98,7 +98,7 @@ def test_ledgered_models_have_history_and_no_many_to_many():
 # Wagtail workflow tasks, which are recreated from the governance data when missing.
 UNPROTECTED = {"BoardStageTask"}
 # The page counts of agenda packs, whose papers are in the ledger.
-UNPROTECTED |= {"PackLayout"}
+UNPROTECTED |= {"PackLayout", "PendingErasure", "ErasedFile"}
 # Notes that an email was sent.
 UNPROTECTED |= {"ConfirmationRequest"}
 # Bulk data: each import or edit is recorded in the ledger against the indicator.

@@ -22,14 +22,19 @@ _COMMENT_FIELDS = ("words", "contact", "public_words", "response", "action", "ch
 
 def find_matches(matchers: Sequence[TextMatcher], period: Period) -> Iterator[SearchMatch]:
     """Yield one match for each record. The filter by body does not apply to them, and undated text is in any period."""
-    comments = list(_find_comments(matchers, period))
-    mentions = [mention for mention in SiteSearch(matchers).find_mentions() if _is_in_period(mention, period)]
+    found = SiteSearch(matchers).find_mentions()
+    mentions = [mention for mention in found if _is_in_period(mention, period) and not _is_comment(mention)]
     for record, of_record in groupby(mentions, lambda mention: mention.record):
-        if to_subject(record.key) not in {comment.subject for comment in comments}:
-            yield _build_match(record, list(of_record), matchers[0].said)
-    yield from comments
+        yield _build_match(record, list(of_record), matchers[0].said)
+    yield from _find_comments(matchers, period)
     yield from find_library_files(matchers, period)
     yield from find_governance_files(matchers, period)
+
+
+def _is_comment(mention: Mention) -> bool:
+    """Return whether `_find_comments()` reports it."""
+    cells = (occurrence.cell for occurrence in mention.occurrences)
+    return mention.is_quoted and any(cell.model is Comment and cell.field.name in _COMMENT_FIELDS for cell in cells)
 
 
 def _list_dates(mention: Mention) -> list[date | None]:

@@ -183,7 +183,9 @@ def test_other_text_is_unchanged_by_masking(text):
 def test_matches_are_returned_as_typed(text):
     (copy,) = matchers_for("Ann Lee-Smith", notice="")
 
-    assert copy.find_in(f"{text} ANN\n LEE‑Smith; {text}") == ["ANN\n LEE‑Smith"]
+    typed = f"{text} ANN\n LEE‑Smith; {text}"
+
+    assert [typed[start:end] for start, end in copy.find(typed)] == ["ANN\n LEE‑Smith"]
     assert copy.find_in(text) == []
 
 
