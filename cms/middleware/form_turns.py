@@ -1,4 +1,4 @@
-"""Save one edit of a record at a time, so that the next is merged with it instead of overwriting it."""
+"""Save one edit of a record at a time, so that the next one sees its changes."""
 
 import logging
 import time

@@ -28,8 +28,8 @@ from governance.models import (
     SubmittedUpdate,
     Withholding,
 )
-from governance.privacy.hiding.columns import ERASED
 from governance.privacy.hiding.reader import public_redactor, redaction_notice, unredacted
+from signpost.erasure import ERASED
 
 
 def sentences(found: Iterable[LedgerEntry]) -> list[Line]:

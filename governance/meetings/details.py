@@ -12,9 +12,9 @@ from django.utils.text import capfirst
 from governance.core.ledger.corrections import is_different
 from governance.models import CLOSED, Meeting
 from governance.models.meeting_fields import DETAIL_FIELDS, ENTRY_FIELDS, MINUTED_FIELDS
-from governance.privacy.hiding.columns import ERASED
 from governance.rules import attendance, terms_of_reference
 from governance.states import CALLED_OFF
+from signpost.erasure import ERASED
 from signpost.errors import ErrorDetail
 
 _WEB_URL = re.compile(r"https?://\S+", re.IGNORECASE)

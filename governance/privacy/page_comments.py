@@ -9,7 +9,7 @@ from datetime import datetime
 
 from wagtail.models import Comment, CommentReply, PageLogEntry
 
-from governance.privacy.hiding.columns import ERASED
+from signpost.erasure import ERASED
 
 
 @dataclass(frozen=True, slots=True)

@@ -27,7 +27,7 @@ class Fold:
 class _ConfiguredForm(forms.Form):
     def __init__(self, *args: Any, about: Any, request: Any = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.about = about
+        self.about = self.record = about
         self.request = request
         self.configure(about)
 

@@ -9,10 +9,10 @@ from django.utils.formats import date_format
 
 from governance.core.files.actions import ACCEPTED
 from governance.models import Decision, Meeting, Person, PlanAction
-from governance.privacy.hiding.columns import ERASED
 from governance.rules import exempt_information
 from governance.states import RESOLVABLE
 from signpost.dates import format_date_time
+from signpost.erasure import ERASED
 from signpost.inputs import limits
 from signpost.inputs.uploads import FileSizeValidator
 

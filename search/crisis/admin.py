@@ -90,6 +90,9 @@ class ConfirmView(TaskView):
     button = "Confirm contacts"
     success_message = "Crisis contacts confirmed."
 
+    def get_also_shown(self) -> dict[str, Any]:
+        return {"crisis contacts": CrisisContact.objects.all()}
+
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         contacts = CrisisContact.objects.select_related("confirmed_by")
         return super().get_context_data(

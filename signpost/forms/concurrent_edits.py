@@ -1,4 +1,4 @@
-"""The guard against lost changes: a three-way merge of the page as it was opened, the input and the stored record."""
+"""The guard against unseen changes: if the record changed after the form was opened, nothing is saved."""
 
 import json
 from collections.abc import Iterator, Mapping
@@ -6,17 +6,21 @@ from functools import cached_property
 from typing import Any
 
 from django import forms
-from django.utils.datastructures import MultiValueDict
-from wagtail.blocks import BlockField
+from django.db.models import Model
+from django.utils.text import capfirst, get_text_list
 
-from signpost.forms.field_values import Digest, describe, digest_stored, digest_submitted, to_post_data
+from signpost.forms import redrawing
+from signpost.forms.field_values import describe, digest_value, list_columns
+from signpost.forms.redrawing import Seen, digest_current, get_stored, has_changed, is_touched, list_guarded_fields
 
 SEEN = "seen"
 CONFLICT_CODE = "edit_conflict"
+# In `seen`, this sets the labels of what was only shown apart from the names of inputs.
+_SHOWN = "="
 
 
 def edits_stored_values(data: Mapping[str, Any]) -> bool:
-    """Return whether the input came from a page that showed a record's values, as opposed to one that adds a record."""
+    """Return whether the input came from a page that showed a record, as opposed to one that adds a record."""
     return any(name.rpartition("-")[2] == SEEN and digests != "{}" for name, digests in data.items())
 
 
@@ -28,68 +32,82 @@ class _SeenField(forms.CharField):
 
 
 class ConcurrentEditsMixin(forms.BaseForm):
-    """Merge the input with whatever was saved after the page was opened.
+    """Refuse the input if anything that the page showed has changed, and redraw the form for another look.
 
-    The hidden `seen` field holds a digest of each stored value that the page showed. Before validation, the input is
-    rewritten to what the user would have sent had they opened the page just now and made the same edits. A field that
-    both sides changed gets an error that gives the saved value, and is replaced if the form is submitted again.
-
-    `form.initial` is taken to be stored data. Put a suggestion in the field's own `initial`, which is never merged.
+    The hidden `seen` field holds a digest of each stored value, set of rows and column of the record.
+    `form.initial` is taken to be stored data. Put a suggestion in the field's own `initial`.
     """
+
+    is_guarded = True
+    # The record that the form is about, if that is not its own `instance`.
+    record: Any = None
+    # More that the screen shows and that saving vouches for, by label. Each is a record, or any value or list.
+    also_shown: Mapping[str, Any] = {}
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         # A callable, because a subclass may not have set `initial` or added its fields yet.
-        self.fields[SEEN] = _SeenField(label="", required=False, initial=self._digest_record)
-        self._conflicts: list[forms.BoundField] | None = None
+        self.fields[SEEN] = _SeenField(label="", required=False, initial=self._digest_all)
+
+    def is_out_of_date(self, changed: set[str], touched: set[str]) -> bool:
+        """A form with a prefix is one of many records on its screen, and matters only if the reader changed it."""
+        return bool(changed and (touched or not self.prefix))
 
     def full_clean(self) -> None:
-        conflicts = self._merge()
+        errors = self._conflicts
         # Leave the field out of validation, so that `cleaned_data` can go straight to an action.
         seen_field = self.fields.pop(SEEN)
         try:
             super().full_clean()
         finally:
             self.fields[SEEN] = seen_field
-        for bound in conflicts:
-            _add_conflict_error(bound)
+        for name, message in errors:
+            self.add_error(name, forms.ValidationError(message, code=CONFLICT_CODE))
 
     @cached_property
     def changed_data(self) -> list[str]:
-        self._merge()
+        self._conflicts  # noqa: B018 (an untouched field must first be brought up to date)
         # Unlike other fields, a disabled StreamField compares its input.
         return [name for name in super().changed_data if not self.fields[name].disabled]
 
-    def _digest_record(self) -> str:
-        digests = {
-            bound.html_name: digest_stored(bound, _get_stored(bound))
-            for form in _list_forms(self)
-            for bound in _list_guarded_fields(form)
-            if bound.name in form.initial
-        }
-        return json.dumps(digests, separators=(",", ":"))
+    def _digest_all(self) -> str:
+        digests = {}
+        for form in redrawing.list_forms(self):
+            stored = (bound for bound in list_guarded_fields(form) if bound.name in form.initial)
+            digests |= {bound.html_name: digest_current(bound) for bound in stored}
+            digests |= {formset.prefix: redrawing.digest_rows(formset) for formset in redrawing.list_formsets(form)}
+        digests |= {f"{_SHOWN}{label}": digest for label, digest in self._digest_shown().items()}
+        return json.dumps(digests, separators=(",", ":"), ensure_ascii=False)
 
-    def _merge(self) -> list[forms.BoundField]:
-        """Rewrite the input, once, and return the fields that conflict."""
-        if self._conflicts is not None:
-            return self._conflicts
-        self._conflicts = []
+    def _digest_shown(self) -> dict[str, str]:
+        """Digest the record's columns that are not inputs, such as its file or its status."""
+        record = self.record or getattr(self, "instance", None)
+        values = {}
+        if isinstance(record, Model) and not record._state.adding:
+            inputs = {bound.name for bound in list_guarded_fields(self) if bound.name in self.initial}
+            values = {
+                str(field.verbose_name): value for field, value in list_columns(record) if field.name not in inputs
+            }
+        return {label: digest_value(value) for label, value in {**values, **self.also_shown}.items()}
+
+    @cached_property
+    def _conflicts(self) -> list[tuple[str | None, str]]:
+        """Redraw the form if it is out of date, and return (field, message) for each error."""
         seen = self._read_seen()
         if seen is None:
-            return self._conflicts
-        for form in _list_forms(self):
-            if _is_adding(form):
-                continue
-            _skip_deleted_children(form)
-            for bound in _list_guarded_fields(form):
-                if not _merge_field(bound, seen):
-                    self._conflicts.append(bound)
-        _replace_input(self, {self.add_prefix(SEEN): [self._digest_record()]})
-        return self._conflicts
+            return []
+        changed = dict(self._iter_changes(seen))
+        if not changed:
+            return []
+        touched = {bound.name for bound in list_guarded_fields(self) if is_touched(bound, seen)}
+        errors = list(self._iter_errors(changed, seen)) if self.is_out_of_date(set(changed), touched) else []
+        redrawing.redraw(self, seen)
+        redrawing.replace_input(self, {self.add_prefix(SEEN): [self._digest_all()]})
+        return errors
 
-    def _read_seen(self) -> dict[str, Any] | None:
+    def _read_seen(self) -> Seen | None:
         """Return the digests that the page held, or None if the input did not come from a page."""
-        if not self.is_bound:
+        if not (self.is_bound and self.is_guarded):
             return None
         if self.prefix and not any(name.startswith(f"{self.prefix}-") for name in self.data):
             return {}  # a row that was added to the screen after it was opened
@@ -99,99 +117,30 @@ class ConcurrentEditsMixin(forms.BaseForm):
             return None
         return seen if isinstance(seen, dict) else None
 
+    def _iter_changes(self, seen: Seen) -> Iterator[tuple[str, str]]:
+        """Yield the name and label of each thing that has changed. A set of rows is one thing."""
+        for bound in list_guarded_fields(self):
+            if has_changed(bound, seen):
+                yield bound.name, str(bound.label)
+        for formset in redrawing.list_formsets(self):
+            if redrawing.have_rows_changed(formset, seen):
+                yield formset.prefix, str(formset.model._meta.verbose_name_plural)
+        for label, digest in self._digest_shown().items():
+            if seen.get(f"{_SHOWN}{label}", digest) != digest:
+                yield f"{_SHOWN}{label}", label
 
-def _list_forms(form: forms.BaseForm) -> Iterator[forms.BaseForm]:
-    """Yield the form, and the forms of its saved inline children."""
-    yield form
-    for formset in getattr(form, "formsets", {}).values():
-        for child in formset.initial_forms:
-            if not _is_adding(child):
-                yield from _list_forms(child)
-
-
-def _is_adding(form: forms.BaseForm) -> bool:
-    return isinstance(form, forms.BaseModelForm) and form.instance._state.adding
-
-
-def _skip_deleted_children(form: forms.BaseForm) -> None:
-    """Mark the children that someone else has deleted as deleted, so that they are not recreated."""
-    for formset in getattr(form, "formsets", {}).values():
-        for child in formset.initial_forms:
-            if _is_adding(child) and child.data.get(child.add_prefix(formset.model._meta.pk.name)):
-                _replace_input(child, {child.add_prefix("DELETE"): ["on"]})
-
-
-def _list_guarded_fields(form: forms.BaseForm) -> Iterator[forms.BoundField]:
-    columns = (form._meta.fields or ()) if isinstance(form, forms.BaseModelForm) else ()
-    for name, field in form.fields.items():
-        if field.disabled or isinstance(field, forms.FileField) or isinstance(field.widget, forms.PasswordInput):
-            continue
-        # A hidden input is a token, unless it is a column that a script edits, such as an image's focal point.
-        if not field.widget.is_hidden or name in columns:
-            yield form[name]
-
-
-def _get_stored(bound: forms.BoundField) -> Any:
-    return bound.form.get_initial_for_field(bound.field, bound.name)
-
-
-def _merge_field(bound: forms.BoundField, seen: dict[str, Any]) -> bool:
-    """Bring the field's input up to date. Return False if the user and someone else changed it differently."""
-    form = bound.form
-    if bound.html_name not in seen and bound.name not in form.initial:
-        return True
-    stored = _get_stored(bound)
-    current = digest_stored(bound, stored)
-    original = seen[bound.html_name] if bound.html_name in seen else _digest_default(bound)
-    if current == original:
-        return True
-    submitted = digest_submitted(bound)
-    was_on_page = not bound.field.widget.value_omitted_from_data(form.data, form.files, bound.html_name)
-    if submitted == original or not (was_on_page or bound.html_name in seen):
-        _use_stored(bound, stored)
-        return True
-    if isinstance(original, list):
-        _replace_input(form, {bound.html_name: _merge_choices(list(map(str, original)), submitted, current)})
-        return True
-    return submitted == current
-
-
-def _digest_default(bound: forms.BoundField) -> Digest:
-    """Digest what the field showed while nothing was stored."""
-    default = bound.field.initial
-    return digest_stored(bound, default() if callable(default) else default)
-
-
-def _merge_choices(original: list[str], submitted: Digest, current: Digest) -> list[str]:
-    added = set(current) - set(original)
-    removed = set(original) - set(current)
-    return sorted((set(submitted) | added) - removed)
-
-
-def _use_stored(bound: forms.BoundField, stored: Any) -> None:
-    if isinstance(bound.field, BlockField):
-        # Django cleans and shows a disabled field's initial value. The block editor ignores the flag.
-        bound.field.disabled = True
-    else:
-        _replace_input(bound.form, to_post_data(bound, stored))
-
-
-def _replace_input(form: forms.BaseForm, values: dict[str, list[str]]) -> None:
-    """Change a copy of the form's data, which other forms may share."""
-    if isinstance(form.data, MultiValueDict):
-        data = MultiValueDict(dict(form.data.lists()))
-    else:
-        data = MultiValueDict({name: item if isinstance(item, list) else [item] for name, item in form.data.items()})
-    for name, items in values.items():
-        data.setlist(name, items)
-    form.data = data
-
-
-def _add_conflict_error(bound: forms.BoundField) -> None:
-    text = describe(bound, _get_stored(bound))
-    saved = f"The saved value is now “{text}”." if text else "The saved value is now blank."
-    message = f"This was changed after you opened the page. {saved} Save again to replace it with yours."
-    if bound.is_hidden:
-        bound.form.add_error(None, forms.ValidationError(f"{bound.label}: {message}", code=CONFLICT_CODE))
-    else:
-        bound.form.add_error(bound.name, forms.ValidationError(message, code=CONFLICT_CODE))
+    def _iter_errors(self, changed: Mapping[str, str], seen: Seen) -> Iterator[tuple[str | None, str]]:
+        labels = get_text_list([f"“{capfirst(label)}”" for label in dict.fromkeys(changed.values())], "and")
+        sentences = [f"Nothing was saved, because {labels} changed after you opened the page."]
+        for form in redrawing.list_forms(self):
+            for bound in list_guarded_fields(form):
+                if has_changed(bound, seen) and redrawing.keeps_input(bound, seen):
+                    text = describe(bound, get_stored(bound))
+                    saved = f"The saved value is now “{text}”." if text else "The saved value is now blank."
+                    if form is self and not bound.is_hidden:
+                        yield bound.name, f"{saved} Save again to replace it with yours."
+                    else:
+                        sentences.append(f"{bound.label}: {saved}")
+        if self.files:
+            sentences.append("Choose your file again.")
+        yield None, " ".join([*sentences, "Check the page, then try again."])

@@ -1,6 +1,5 @@
 """Compare a form field's stored value with a submitted one, and describe it to the user."""
 
-import hashlib
 import json
 import re
 from collections.abc import Iterator
@@ -9,9 +8,11 @@ from html import unescape
 from typing import Any
 
 from django import forms
+from django.db.models import Model, QuerySet
+from django.utils.crypto import salted_hmac
 from django.utils.datastructures import MultiValueDict
 from django.utils.html import strip_tags
-from wagtail.blocks import BlockField
+from wagtail.blocks import BlockField, StreamValue
 
 from signpost.dates import format_date, format_date_time
 from signpost.forms.rich_text import is_rich_text
@@ -20,9 +21,10 @@ from signpost.forms.rich_text import is_rich_text
 _BLOCK_KEY = re.compile(r' data-block-key="[^"]*"')
 _BLOCK_END = re.compile(r"</(?:p|li|h\d)>|<br ?/?>")
 _DIGEST_LENGTH = 12
-
-# A short hash of a value, or the chosen values of a multiple choice.
-Digest = str | list[str]
+# What the rich text editor sends for an empty box.
+_EMPTY_PARAGRAPHS = re.compile(r"\A(?:<p>\s*</p>\s*)+\Z")
+# These change without anyone editing the record.
+_BOOKKEEPING = ("last_login", "password", "salt")
 
 
 def to_post_data(bound: forms.BoundField, value: Any) -> dict[str, list[str]]:
@@ -46,7 +48,7 @@ def _list_inputs(widget: Any, name: str, value: Any) -> Iterator[tuple[str, list
             yield name, ["" if text is None else str(text)]
 
 
-def digest_stored(bound: forms.BoundField, value: Any) -> Digest:
+def digest_stored(bound: forms.BoundField, value: Any) -> str:
     """Digest `value` as it would come back from the page, which may drop seconds or rewrite markup."""
     if not isinstance(bound.field, BlockField):
         data = MultiValueDict(to_post_data(bound, value))
@@ -54,27 +56,42 @@ def digest_stored(bound: forms.BoundField, value: Any) -> Digest:
     return _digest(bound.field, value)
 
 
-def digest_submitted(bound: forms.BoundField) -> Digest:
+def digest_submitted(bound: forms.BoundField) -> str:
     return _digest(bound.field, bound.data)
 
 
-def _digest(field: forms.Field, value: Any) -> Digest:
+def _digest(field: forms.Field, value: Any) -> str:
     if getattr(field.widget, "allow_multiple_selected", False):
-        return sorted(str(choice) for choice in value or () if choice != "")
+        value = sorted(str(choice) for choice in value or () if choice != "")
     if isinstance(field, BlockField):
         value = field.block.get_prep_value(value) if value else None
+    return digest_value(value)
+
+
+def digest_value(value: Any) -> str:
+    """Return a short hash. It is keyed, because the page holds it and the value may be private."""
     text = json.dumps(_normalise(value), sort_keys=True)
-    return hashlib.sha256(text.encode()).hexdigest()[:_DIGEST_LENGTH]
+    return salted_hmac(__name__, text, algorithm="sha256").hexdigest()[:_DIGEST_LENGTH]
+
+
+def list_columns(record: Model) -> list[tuple[Any, Any]]:
+    """Return each field of a record, with its value."""
+    fields = [field for field in record._meta.concrete_fields if field.name not in _BOOKKEEPING]
+    return [(field, field.value_from_object(record)) for field in fields if not getattr(field, "auto_now", False)]
 
 
 def _normalise(value: Any) -> Any:
     """Remove the differences that nobody typed: line endings, outer spaces, and the editors' random IDs."""
     if isinstance(value, dict):
         return {key: _normalise(part) for key, part in value.items() if key != "id"}
-    if isinstance(value, list):
+    if isinstance(value, Model):
+        value = [part for _, part in list_columns(value)]
+    if isinstance(value, StreamValue):
+        value = value.get_prep_value()
+    if isinstance(value, list | tuple | QuerySet):
         return [_normalise(part) for part in value]
-    text = "" if value is None else str(value)
-    return "\n".join(_BLOCK_KEY.sub("", text).strip().splitlines())
+    text = _BLOCK_KEY.sub("", "" if value is None else str(value)).strip()
+    return "\n".join(_EMPTY_PARAGRAPHS.sub("", text).splitlines())
 
 
 def describe(bound: forms.BoundField, value: Any) -> str:
@@ -88,11 +105,14 @@ def describe(bound: forms.BoundField, value: Any) -> str:
         return format_date_time(value)
     if isinstance(value, date):
         return format_date(value)
-    if isinstance(field, forms.ModelChoiceField):
+    if isinstance(field.widget, forms.CheckboxInput):
+        return "ticked" if value else "not ticked"
+    if isinstance(field, forms.ModelChoiceField) and not isinstance(field, forms.ModelMultipleChoiceField):
         return _describe_record(field, value)
     texts = [text for values in to_post_data(bound, value).values() for text in values if text]
     labels = _get_labels(getattr(field.widget, "choices", ()))
-    return " ".join(labels.get(text, text) for text in texts)
+    separator = ", " if getattr(field.widget, "allow_multiple_selected", False) else " "
+    return separator.join(labels.get(text, text) for text in texts)
 
 
 def _describe_record(field: "forms.ModelChoiceField[Any]", value: Any) -> str:

@@ -6,10 +6,8 @@ from django import forms
 from wagtail.admin.forms import WagtailAdminPageForm
 from wagtail.models import PageLogEntry
 
+from signpost.erasure import ERASURE_ACTION_PART
 from signpost.forms.text_limits import TextLimitsMixin
-
-# Every erasure is in Wagtail's logs, under an action such as "cms.erase_name".
-ERASURE_ACTION_PART = ".erase"
 
 
 class PageForm(TextLimitsMixin, WagtailAdminPageForm):

@@ -54,6 +54,8 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
     # The text of the submit button, if it is not the title.
     button = ""
     success_message = "Saved."
+    # An urgent action, such as taking something down, is never refused as out of date.
+    is_urgent = False
     # The value that the action returned, for the message and the redirect.
     result: Any = None
 
@@ -107,7 +109,15 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
 
     def get_form(self, form_class: type[Any] | None = None) -> Any:
         declared: Any = form_class or self.get_form_class()
-        return super().get_form(as_staff_form(declared))
+        form = super().get_form(as_staff_form(declared))
+        form.is_guarded = not self.is_urgent
+        form.record = self.object
+        form.also_shown = {} if self.blocking_errors else self.get_also_shown()
+        return form
+
+    def get_also_shown(self) -> dict[str, Any]:
+        """Return anything besides the record that the reader vouches for, by label. If it changes, they look again."""
+        return {}
 
     def get_form_kwargs(self) -> dict[str, Any]:
         kwargs = super().get_form_kwargs()
@@ -182,8 +192,8 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
             "object": self.object,
             "intro": self.intro,
             "button": self.get_button(),
-            # A submitted form is shown again with these as its errors, so that no input is lost.
-            "blocking_errors": [] if context["form"].is_bound else self.blocking_errors,
+            # These replace the form even after a POST, because it may show what the user must not see.
+            "blocking_errors": self.blocking_errors,
             "back_url": self.next_url or self._get_parent_url(),
             **context,
         }

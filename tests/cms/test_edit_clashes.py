@@ -2,7 +2,10 @@
 
 import pytest
 from django.contrib.auth.models import Group
+from django.core.files.base import ContentFile
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
+from wagtail.documents.models import Document
 from wagtail.models import GroupPagePermission
 from wagtail.test.utils.form_data import nested_form_data, streamfield
 
@@ -62,3 +65,17 @@ def test_a_page_keeps_both_versions():
     assert autosave.json()["error_code"] == "invalid_revision"
     assert [session["revision_id"] > opened_revision.pk for session in ping.json()["other_sessions"]] == [True]
     assert [revision.content["title"] for revision in page.revisions.order_by("pk")] == ["Travel", "Theirs", "Mine"]
+
+
+def test_a_second_upload_does_not_delete_the_first_unseen(settings, tmp_path):
+    settings.MEDIA_ROOT = tmp_path
+    client = sign_in("Superuser")
+    document = Document.objects.create(title="Leaflet", file=ContentFile(b"Old", "leaflet.txt"))
+    url = reverse("wagtaildocs:edit", args=[document.pk])
+    opened = {name: values for name, values in form_of(client, url).items() if name != "file"}
+    client.post(url, opened | {"file": SimpleUploadedFile("leaflet.txt", b"Theirs")})
+
+    refused = client.post(url, opened | {"file": SimpleUploadedFile("leaflet.txt", b"Mine")})
+
+    assert "Choose your file again." in refused.text
+    assert (tmp_path / Document.objects.get().file.name).read_bytes() == b"Theirs"

@@ -1,4 +1,4 @@
-"""Every admin screen that edits a record merges two people's changes, or shows their clash."""
+"""Every admin screen that edits a record refuses to save over an unseen change, and then loses neither."""
 
 from datetime import date
 from fnmatch import fnmatch
@@ -57,7 +57,6 @@ EXCUSED = {
         "governance_admin:terms-new",
         "governance_admin:handover",
         "add-meeting-news",
-        "erase-contact",
         "erase-name",
         "saved_views:*",
         "governance_admin:correction",

@@ -38,6 +38,10 @@ class LocalDetailsForm(StaffFormMixin, forms.Form):
             self.fields[name].widget.options = self._widget.options | {"ariaLabel": detail.question}
             self.initial[name] = detail.answer
 
+    def is_out_of_date(self, changed: set[str], touched: set[str]) -> bool:
+        """Each answer is a record of its own."""
+        return bool(changed & touched)
+
     def get_groups(self) -> dict[str, list[dict[str, Any]]]:
         """Return the questions under their page's first topic, so that one team can answer each group."""
         groups: dict[str, list[dict[str, Any]]] = {}

@@ -5,12 +5,12 @@ from django.db.models import Q, QuerySet
 from governance.coproduction.consultations.removed_content import find_removed_content
 from governance.documents.actions import snapshots
 from governance.models import CLOSED, Consultation, Edition, Pin, Reviewer
-from governance.privacy.hiding.columns import ERASED
 from governance.privacy.hiding.hidden import withheld_parts
 from governance.privacy.hiding.reader import as_the_public
 from governance.privacy.hiding.related_rows import by_kind
 from governance.privacy.redaction.permissions import restricted_pages
 from signpost.dates import format_date
+from signpost.erasure import ERASED
 from signpost.errors import ErrorDetail
 
 EXEMPT = ErrorDetail("This draft is exempt or confidential, so it cannot be shared by link.", code="edition_exempt")

@@ -8,11 +8,11 @@ from django.template.defaultfilters import pluralize
 
 from governance.models import Appointment, Attendance, Interest, Meeting, Membership, Post
 from governance.privacy import retention
-from governance.privacy.hiding.columns import ERASED
 from governance.rules import attendance as attendance_rules
 from governance.rules import exempt_information, quorum
 from signpost.caching.lookups import cache_until_changed
 from signpost.dates import format_time
+from signpost.erasure import ERASED
 from signpost.exports.outline import Bullets, Heading, Paragraph, Part, Table
 
 # In order of precedence.

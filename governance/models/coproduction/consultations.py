@@ -13,9 +13,9 @@ from governance.models.base import GovernedQuerySet, Ledgered
 from governance.models.documents import Edition
 from governance.models.snapshots import Pin
 from governance.models.submissions import CLOSED
-from governance.privacy.hiding.columns import ERASED
 from governance.privacy.hiding.reader import redact_for_reader
 from signpost.database.history import History
+from signpost.erasure import ERASED
 
 
 class ConsultationQuerySet(GovernedQuerySet):

@@ -12,10 +12,10 @@ from governance.models import Decision, MeetingAction
 from governance.models.decisions.decision import DecisionQuerySet
 from governance.overview.brief.lines import Group, Line, Section, describe_days_late
 from governance.overview.brief.reader import Reader
-from governance.privacy.hiding.columns import ERASED
 from governance.rules.attendance import day_of
 from governance.ui.record_urls import get_detail_url
 from signpost.dates import format_date
+from signpost.erasure import ERASED
 
 
 class Promise(NamedTuple):

@@ -22,9 +22,9 @@ from governance.privacy.erasure.cells import Cell
 from governance.privacy.erasure.mentions import Mention
 from governance.privacy.erasure.occurrences import Occurrence, find_occurrences, group_edits
 from governance.privacy.erasure.scope import ErasureTarget
-from governance.privacy.hiding.columns import ERASED
 from governance.privacy.hiding.matching import Edit, TextMatcher, normalize_text
 from governance.signals import files_erased
+from signpost.erasure import ERASED
 from signpost.errors import ErrorDetail
 
 

@@ -31,11 +31,12 @@ from governance.privacy.erasure import governed, leftovers
 from governance.privacy.erasure import plan as erasure_plan
 from governance.privacy.erasure import scope as erasure_scope
 from governance.privacy.erasure.mentions import Mention
-from governance.privacy.hiding.columns import ERASED, text_columns
+from governance.privacy.hiding.columns import text_columns
 from governance.privacy.hiding.hidden import withheld
 from governance.privacy.hiding.kinds import KINDS
 from governance.privacy.hiding.matching import matchers_for
 from governance.privacy.hiding.reader import unredacted
+from signpost.erasure import ERASED
 from signpost.errors import ErrorDetail
 
 Basis = ErasureRequest.Basis

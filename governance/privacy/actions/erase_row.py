@@ -19,10 +19,11 @@ from governance.models import Decision, Edition, Erasure, ErasureRequest, Ledger
 from governance.models.bodies import new_salt
 from governance.privacy.erasure import wagtail_copies
 from governance.privacy.erasure.cells import Cell, write_cell
-from governance.privacy.hiding.columns import ERASED, SLUG_COLUMN
+from governance.privacy.hiding.columns import SLUG_COLUMN
 from governance.privacy.hiding.matching import Edit, apply_edits, drop_overlaps
 from governance.privacy.hiding.reader import neutral_slug, unredacted
 from governance.signals import record_changed
+from signpost.erasure import ERASED
 
 PAGE_LOG_ACTION = "governance.erase_text"
 _PAGE_PARTS = (Page, Revision, PageLogEntry, Comment, CommentReply)

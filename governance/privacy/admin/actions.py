@@ -31,6 +31,7 @@ class RequestErasureView(_OfficerActionView):
 
 
 class PlaceHoldView(_OfficerActionView):
+    is_urgent = True
     page_title = "Place legal hold"
     form_class = HoldForm
     action = staticmethod(dispose.place_hold)

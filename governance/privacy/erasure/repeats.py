@@ -34,7 +34,6 @@ from governance.privacy.erasure.scope import (
     target_for,
 )
 from governance.privacy.hiding import cleaned_copies, indicators
-from governance.privacy.hiding.columns import ERASED
 from governance.privacy.hiding.hidden import (
     build_short_matchers,
     scopes,
@@ -46,6 +45,7 @@ from governance.privacy.hiding.kinds import KINDS
 from governance.privacy.hiding.matching import TextMatcher, matchers_for
 from governance.privacy.hiding.related_rows import repeat_scopes
 from governance.privacy.redaction import report_files
+from signpost.erasure import ERASED
 
 
 def find_repeats(taken: ErasureTarget) -> list[ErasureTarget]:

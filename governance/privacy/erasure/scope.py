@@ -28,12 +28,13 @@ from governance.models import (
     TextCorrection,
 )
 from governance.privacy.hiding import cleaned_copies
-from governance.privacy.hiding.columns import ERASED, SLUG_COLUMN, text_columns
+from governance.privacy.hiding.columns import SLUG_COLUMN, text_columns
 from governance.privacy.hiding.hidden import withheld_parts
 from governance.privacy.hiding.matching import has_letters, normalize_text
 from governance.privacy.hiding.reader import neutral_slug, unredacted
 from governance.privacy.hiding.versions import versions_of
 from governance.states import EditionState
+from signpost.erasure import ERASED
 
 # States in which an edition's text is no longer needed.
 ENDED_STATES = (

@@ -13,9 +13,9 @@ from governance.privacy.erasure import leftovers
 from governance.privacy.erasure import scope as erasure_scope
 from governance.privacy.erasure.cells import Cell, write_cell
 from governance.privacy.erasure.scope import ENDED_STATES
-from governance.privacy.hiding.columns import ERASED
 from governance.privacy.hiding.matching import normalize_text, searchable_text
 from governance.privacy.hiding.reader import neutral_slug
+from signpost.erasure import ERASED
 
 
 def list_pages_to_clear(row: Model, *, is_over: bool) -> list[Model]:

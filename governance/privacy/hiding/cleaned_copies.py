@@ -11,10 +11,11 @@ from django.apps import apps
 from django.db.models import Q
 
 from governance.privacy.hiding.active import list_cached_redactions
-from governance.privacy.hiding.columns import ERASED, PUBLIC_TEXT_COLUMNS
+from governance.privacy.hiding.columns import PUBLIC_TEXT_COLUMNS
 from governance.privacy.hiding.context import unredacted
 from governance.privacy.hiding.related_rows import by_kind
 from governance.privacy.hiding.versions import find_versions
+from signpost.erasure import ERASED
 
 
 def find_kept_versions() -> dict[str, str]:

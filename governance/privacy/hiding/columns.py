@@ -17,8 +17,6 @@ NON_TEXT_COLUMNS = frozenset(
     }
 )
 
-# The marker stored in place of erased text.
-ERASED = "[erased]"
 # Words in every notice that is shown in place of redacted text.
 WITHHELD = "withheld on"
 

@@ -97,6 +97,7 @@ class AssignView(CommentActionView):
 
 
 class ReferView(CommentActionView):
+    is_urgent = True
     code = "refer"
     page_title = "Refer to safeguarding"
     intro = (

@@ -27,6 +27,9 @@ class PlanActionView(ProgressMixin, ImportActionView):
         """Return the sentences for the confirmation page."""
         raise NotImplementedError
 
+    def get_also_shown(self) -> dict[str, Any]:
+        return {"what this will do": self.get_confirmation_text()}
+
 
 class ApplyView(PlanActionView):
     page_title = "Apply import"

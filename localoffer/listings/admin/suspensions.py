@@ -32,6 +32,7 @@ class SuspendForm(PrivateReasonForm):
 class SuspendView(ListingActionView):
     """Suspend or reinstate one listing. Even viewing needs the suspend permission."""
 
+    is_urgent = True
     form_class = SuspendForm
     template_name = "localoffer/admin/listings/suspend.html"
     permission_required = "suspend"

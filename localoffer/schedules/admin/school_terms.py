@@ -34,6 +34,9 @@ class ConfirmTermsView(ActionView):
     def get_crumbs(self) -> list[Crumb]:
         return [(SchoolTermViewSet.menu_label, reverse("schoolterm:index"))]
 
+    def get_also_shown(self) -> dict[str, Any]:
+        return {"term dates": SchoolTerm.objects.to_confirm()}
+
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_context_data(terms=SchoolTerm.objects.to_confirm(), **kwargs)
 

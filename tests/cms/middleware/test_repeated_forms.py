@@ -22,7 +22,7 @@ def test_concurrent_requests_add_one_listing(committed):
     assert Service.objects.count() == 1
 
 
-def test_concurrent_edits_of_one_listing_are_both_kept(committed):
+def test_only_one_of_two_simultaneous_edits_is_saved(committed):
     editor = signed_in("Editor")
     add = reverse("service:add")
     editor.post(add, form_of(editor, add) | {"name": "Saturday drumming", "kind": "activity", "action-preview": "1"})
@@ -32,5 +32,6 @@ def test_concurrent_edits_of_one_listing_are_both_kept(committed):
 
     results = run_concurrently(lambda: editor.post(url, renamed), lambda: editor.post(url, described))
 
-    assert [result.returned for result in results] == ["HttpResponseRedirect"] * 2
-    assert Service.objects.values_list("name", "description").get() == ("Sunday drumming", "Bring your own sticks.")
+    assert sorted(result.returned for result in results) == ["HttpResponseRedirect", "TemplateResponse"]
+    saved = Service.objects.values_list("name", "description").get()
+    assert saved in {("Sunday drumming", ""), ("Saturday drumming", "Bring your own sticks.")}

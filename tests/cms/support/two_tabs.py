@@ -2,9 +2,13 @@
 
 import json
 from datetime import date, timedelta
+from itertools import islice
 
 from bs4 import BeautifulSoup
+from django.core.files.base import ContentFile
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils import timezone
+from wagtail.images.tests.utils import get_test_image_file
 
 from tests.databases import rolled_back
 
@@ -21,6 +25,7 @@ class Tab:
         self.url = url
         self.action = element.get("action") or url
         self.controls = [control for control in element.select(CONTROLS) if _is_submitted(control)]
+        self.file_inputs = [control["name"] for control in element.select("input[type=file][name]")]
         self.values = {}
         for control in self.controls:
             self.values.setdefault(control["name"], []).extend(_read(control))
@@ -29,6 +34,10 @@ class Tab:
     @property
     def has_guard(self):
         return any(map(_is_seen, self.values))
+
+    @property
+    def has_many_records(self):
+        return "seen" not in self.values or "local-details" in self.url or sum(map(_is_seen, self.values)) > 1
 
     @property
     def prefilled(self):
@@ -51,6 +60,14 @@ class Tab:
         for control in ranked:
             if others := self._list_other_values(control):
                 yield control["name"], others
+
+    def is_tick(self, name):
+        """Return whether the input is one of a set of ticks."""
+        return sum(control["name"] == name and _get_type(control) == "checkbox" for control in self.controls) > 1
+
+    def is_in_row(self, name):
+        prefixes = [key.removesuffix("TOTAL_FORMS") for key in self.values if key.endswith("-TOTAL_FORMS")]
+        return name.startswith(tuple(prefixes))
 
     def _list_other_values(self, control):
         kind = _get_type(control)
@@ -139,36 +156,62 @@ def _is_saved(tab, name, values):
     return tab.save({name: values}).status_code == 302 and _shows(_find_tab(tab, name), name, values)
 
 
-def _find_edits(tab):
-    """Return up to two edits that can each be saved alone."""
+def _find_edits(tab, count, is_wanted=bool):
+    """Return up to `count` edits that can each be saved alone."""
     edits = []
-    for attempt, (name, others) in enumerate(tab.list_edits()):
-        if len(edits) == 2 or attempt == MAX_ATTEMPTS:
-            break
+    wanted = (edit for edit in tab.list_edits() if is_wanted(edit[0]))
+    for name, others in islice(wanted, MAX_ATTEMPTS):
         with rolled_back():
             if _is_saved(tab, name, others[0]):
                 edits.append((name, others))
+        if len(edits) == count:
+            break
     return edits
 
 
 def try_two_tabs(tab):
-    """Assert that edits to different fields merge, and that edits to one field clash and lose neither.
+    """Assert that the second tab saves nothing until it has shown the first one's change, and loses neither.
 
     Return False if no edit could be saved and read back.
     """
-    edits = _find_edits(tab)
+    edits = _find_edits(tab, 2)
     if not edits:
         return False
-    name, [theirs, *mine] = edits[0]
-    other_edit = {other_name: others[0] for other_name, others in edits[1:] if other_name not in tab.unanswered}
+    other_edit = {name: others[0] for name, others in edits[1:] if name not in tab.unanswered}
+    for name, others in [edits[0], *_find_edits(tab, 1, tab.is_in_row), *_find_edits(tab, 1, tab.is_tick)]:
+        _try_edit(tab, name, others, {} if name in other_edit else other_edit)
+    _try_file(tab, other_edit)
+    return True
 
+
+def _try_file(tab, other_edit):
+    """An upload in the first tab must stop the second from saving. The screen takes a picture or a document."""
+    for name in tab.file_inputs:
+        for upload in (get_test_image_file(), ContentFile(b"Notes", "notes.txt")):
+            with rolled_back():
+                if tab.save({name: SimpleUploadedFile(upload.name, upload.open().read())}).status_code == 302:
+                    assert "after you opened the page" in tab.save(other_edit).text, f"a new {name} went unseen"
+                    break
+
+
+def _try_edit(tab, name, others, other_edit):
+    theirs, *mine = others
     with rolled_back():
         tab.save({name: theirs})
         with rolled_back():
-            tab.save(other_edit)
-            merged = _find_tab(tab, name)
-            assert _shows(merged, name, theirs), f"the second tab undid the change to {name}"
-            assert all(_shows(merged, *edit) for edit in other_edit.items()), "the second tab's change was not saved"
+            refused = tab.save(other_edit)
+            assert _shows(_find_tab(tab, name), name, theirs), f"the second tab undid the change to {name}"
+            # On a screen of many records, the other edit may be to another record.
+            if refused.status_code == 302:
+                assert tab.has_many_records, "the second tab saved without showing the change"
+            else:
+                redrawn = _find_tab(tab, name, refused)
+                assert "after you opened the page" in refused.text, "the second tab was not told of the change"
+                assert _shows(redrawn, name, theirs), f"the new {name} is not shown"
+                redrawn.save({})
+            saved = _find_tab(tab, name)
+            assert _shows(saved, name, theirs), f"saving again undid the change to {name}"
+            assert all(_shows(saved, *edit) for edit in other_edit.items()), "the second tab's change was not saved"
 
         if mine:
             clash = tab.save({name: mine[0]})
@@ -180,4 +223,3 @@ def try_two_tabs(tab):
     if mine and not is_replaced:  # The value may need another answer, as a rejection needs its reason.
         with rolled_back():
             assert not _is_saved(tab, name, mine[0]), f"saving again did not replace {name}"
-    return True

@@ -18,10 +18,10 @@ from governance.meetings.actions import action_items, attendance
 from governance.meetings.forward_plan import actions as forward_plan_actions
 from governance.models import Attendance, LedgerEntry, Person, Seat
 from governance.privacy.actions import erase, rectify
-from governance.privacy.hiding.columns import ERASED
 from governance.privacy.redaction import actions as redaction_actions
 from governance.states import EditionState, MeetingState
 from signpost.dates import format_time
+from signpost.erasure import ERASED
 from tests.databases import ROOT
 from tests.factories import governance as making
 

@@ -33,9 +33,9 @@ from governance.models import (
 from governance.privacy import retention
 from governance.privacy.actions import dispose, erase
 from governance.privacy.erasure import plan as erasure_plan
-from governance.privacy.hiding.columns import ERASED
 from governance.privacy.hiding.matching import normalize_text
 from governance.privacy.redaction import actions as redaction_actions
+from signpost.erasure import ERASED
 from signpost.errors import error_codes
 from tests.errors import raises_code
 from tests.factories import governance as making

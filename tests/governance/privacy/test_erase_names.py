@@ -28,9 +28,9 @@ from governance.models import (
 )
 from governance.privacy.actions import erase
 from governance.privacy.erasure import governed
-from governance.privacy.hiding.columns import ERASED
 from governance.privacy.hiding.reader import as_the_public
 from governance.states import EditionState
+from signpost.erasure import ERASED
 from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.factories.governance import BY, LONG_AGO

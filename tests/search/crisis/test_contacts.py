@@ -21,7 +21,7 @@ from search.models import CrisisContact, LoadedTable
 from signpost.dates import format_date
 from signpost.errors import error_codes
 from tests.accounts import signed_in
-from tests.localoffer.support.editors import dashboard_links, form_of
+from tests.localoffer.support.editors import dashboard_links, form_of, read_form
 
 TODAY = date(2026, 11, 24)
 INDEX, CONFIRM = reverse("crisis_contacts:index"), reverse("crisis_contacts:confirm")
@@ -242,3 +242,17 @@ def test_upgrade_does_not_block_a_launch(settings):
     add_themed_contacts()
 
     assert get_launch_blockers() == ""
+
+
+@pytest.mark.usefixtures("places")
+def test_a_number_that_changed_after_the_page_was_opened_is_not_confirmed():
+    editor = signed_in("Editor")
+    CrisisContact.objects.update(confirmed_on=None)
+    opened = form_of(editor, CONFIRM)
+    CrisisContact.objects.filter(slug="samaritans").update(phone="116 124")
+
+    refused = editor.post(CONFIRM, opened)
+
+    assert "116 124" in refused.text
+    assert not CrisisContact.objects.exclude(confirmed_on=None).exists()
+    assert editor.post(CONFIRM, read_form(refused)).status_code == 302

@@ -7,6 +7,7 @@ from decimal import Decimal
 import pytest
 from django import forms
 from django.contrib.auth.models import Group
+from django.core.exceptions import NON_FIELD_ERRORS
 from wagtail import blocks
 from wagtail.admin.rich_text import get_rich_text_editor_widget
 from wagtail.admin.viewsets import viewsets
@@ -55,44 +56,50 @@ def list_kinds():
     yield forms.ChoiceField(choices=[("Colours", COLOURS)]), "r", "g", "Green", "r", "b"
 
 
-def check_merge_and_clash(field, opened, saved, words, untouched, edited):
-    """Return the merged value."""
-    merged = submit(field, opened=opened, saved=saved, typed=untouched)
-    assert merged.changed_data == ["note"]
-    assert merged.is_valid()
-    assert list(merged.cleaned_data) == ["value", "note"]
+def save_again(field, refused, saved):
+    """Submit the redrawn form as it is."""
+    return build_form(field, {"value": saved}, refused.data)
+
+
+def check_redrawing(field, opened, saved, words, untouched, edited):
+    """Return the value that an untouched field comes back with."""
+    refused = submit(field, opened=opened, saved=saved, typed=untouched)
+    assert refused.has_error(NON_FIELD_ERRORS, "edit_conflict")
+    assert "“Value” changed" in refused.non_field_errors()[0]
+    assert list(refused.errors) == [NON_FIELD_ERRORS]
+    assert refused["note"].value() == "Mine"
 
     clash = submit(field, opened=opened, saved=saved, typed=edited)
     assert clash.has_error("value", "edit_conflict")
     assert f"The saved value is now “{words}”." in clash.errors["value"][0]
-    again = build_form(field, {"value": saved}, edited | {"seen": clash["seen"].value()})
+    again = save_again(field, clash, saved)
     assert again.is_valid()
-    assert again.changed_data == ["value"]
-    return merged.cleaned_data["value"]
+    assert again.changed_data == ["value", "note"]
+    return refused.cleaned_data["value"]
 
 
 @pytest.mark.parametrize(("field", "opened", "saved", "words", "untouched", "edited"), list(list_kinds()))
 def test_plain_fields(field, opened, saved, words, untouched, edited):
-    assert check_merge_and_clash(field, opened, saved, words, {"value": untouched}, {"value": edited}) == saved
+    assert check_redrawing(field, opened, saved, words, {"value": untouched}, {"value": edited}) == saved
 
 
 def test_a_choice_of_record():
     first, second, third = Group.objects.all()[:3]
     field = forms.ModelChoiceField(Group.objects.all())
 
-    merged = check_merge_and_clash(field, first.pk, second.pk, second.name, {"value": first.pk}, {"value": third.pk})
+    redrawn = check_redrawing(field, first.pk, second.pk, second.name, {"value": first.pk}, {"value": third.pk})
 
-    assert merged == second
+    assert redrawn == second
 
 
 def test_a_stream_field():
     field = blocks.BlockField(LINES)
 
-    merged = check_merge_and_clash(
+    redrawn = check_redrawing(
         field, build_lines("One"), build_lines("Two"), "Two", type_lines("One"), type_lines("Three")
     )
 
-    assert [block.value for block in merged] == ["Two"]
+    assert [block.value for block in redrawn] == ["Two"]
 
 
 def test_rich_text():
@@ -100,11 +107,11 @@ def test_rich_text():
     opened = "<p>One <strong>two</strong></p>"
     saved = "<p>Fish &amp; chips</p><p>Peas</p>"
 
-    merged = submit(field, opened=opened, saved=saved, typed={"value": rich_text(opened)})
+    redrawn = submit(field, opened=opened, saved=saved, typed={"value": rich_text(opened)})
     clash = submit(field, opened=opened, saved=saved, typed={"value": rich_text("<p>Mine</p>")})
 
-    assert merged.is_valid()
-    assert "Fish &amp; chips" in merged.cleaned_data["value"]
+    assert not redrawn.is_valid()
+    assert "Fish &amp; chips" in redrawn.cleaned_data["value"]
     assert "“Fish & chips Peas”" in clash.errors.as_data()["value"][0].message
 
 
@@ -114,21 +121,50 @@ def test_a_checkbox(saved):
         forms.BooleanField(required=False), opened=not saved, saved=saved, typed={} if saved else {"value": "on"}
     )
 
-    assert form.is_valid()
+    assert not form.is_valid()
     assert form.cleaned_data["value"] is saved
 
 
-def test_multiple_choices_merge_as_sets():
-    field = forms.MultipleChoiceField(choices=[*COLOURS, ("y", "Yellow")])
+def test_a_set_of_ticks_is_one_value():
+    field = forms.MultipleChoiceField(choices=COLOURS)
 
-    form = submit(field, opened=["r", "g"], saved=["g", "b"], typed={"value": ["r", "y"]})
+    refused = submit(field, opened=["r"], saved=["g"], typed={"value": ["b"]})
 
-    assert form.is_valid()
-    assert form.cleaned_data["value"] == ["b", "y"]
+    assert "“Green”" in refused.errors["value"][0]
+    again = save_again(field, refused, ["g"])
+    assert again.is_valid()
+    assert again.cleaned_data["value"] == ["b"]
 
 
-def test_the_same_change_by_both_is_not_a_clash():
-    assert submit(forms.CharField(), opened="One", saved="Two", typed={"value": "Two"}).is_valid()
+def test_an_erased_name_is_not_put_back():
+    typed = {"value": "Ask Mia Lee today."}
+
+    refused = submit(forms.CharField(), opened="Ask Mia Lee.", saved="Ask [erased].", typed=typed)
+
+    assert not refused.is_valid()
+    assert refused["value"].value() == "Ask [erased]."
+
+
+def test_an_empty_rich_text_box_is_untouched():
+    field = forms.CharField(required=False, widget=get_rich_text_editor_widget())
+    block = {"key": "abcde", "text": "", "type": "unstyled", "depth": 0, "inlineStyleRanges": [], "entityRanges": []}
+
+    for empty in ("null", json.dumps({"blocks": [block], "entityMap": {}})):
+        refused = submit(field, opened="", saved="<p>Theirs</p>", typed={"value": empty})
+
+        assert "value" not in refused.errors
+        assert "Theirs" in refused.cleaned_data["value"]
+
+
+@pytest.mark.parametrize(("note", "is_saved"), [("", True), ("Mine", False)])
+def test_one_of_many_records_matters_only_if_the_reader_changed_it(note, is_saved):
+    seen = build_form(forms.CharField(), {"value": "One"}, prefix="row")["seen"].value()
+    data = {"row-seen": seen, "row-value": "One", "row-note": note}
+
+    form = build_form(forms.CharField(), {"value": "Two"}, data, prefix="row")
+
+    assert form.is_valid() is is_saved
+    assert "value" not in form.changed_data
 
 
 def test_a_suggestion_is_recorded_as_it_was_shown():

@@ -72,6 +72,7 @@ class ParticipationView(ViewSetActionView):
 
 
 class RevokeLinkView(GovernanceActionView):
+    is_urgent = True
     form_class = forms.RevokeForm
     action = staticmethod(circulations.revoke_link)
     button = "Revoke link"

@@ -54,6 +54,7 @@ class RemoveItemView(RecordActionView):
 
 
 class MakeItemPrivateView(RecordActionView):
+    is_urgent = True
     page_title = "Make exempt (Part 2)"
     form_class = CloseItemForm
     action = staticmethod(private_session.make_item_private)

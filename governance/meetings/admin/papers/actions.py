@@ -56,6 +56,7 @@ class RemovePaperView(RecordActionView):
 
 
 class TakeDownPaperView(RecordActionView):
+    is_urgent = True
     page_title = "Take down now"
     form_class = TakeDownForm
     action = staticmethod(takedowns.take_down_paper)
@@ -105,6 +106,9 @@ class PublishPapersView(RecordActionView):
     action = staticmethod(papers.publish_papers)
     validator = staticmethod(papers.validate_publication)
     success_message = "Papers published: {object}."
+
+    def get_also_shown(self) -> dict[str, Any]:
+        return {"agenda": self.object.agenda.order_by("pk"), "papers": self.object.papers.order_by("pk")}
 
 
 ACTIONS: Actions = {

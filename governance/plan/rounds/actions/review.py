@@ -1,12 +1,13 @@
 """Publish, return or discard submitted updates. The ledger records each step against their subject."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 
 from governance.core.ledger import chain
 from governance.core.ledger.actors import Actor
+from governance.core.ledger.serializers import subject_of
 from governance.exceptions import raise_if_errors
 from governance.indicators.actions import save_figure
-from governance.models import Indicator, PlanYear, Risk, SubmittedUpdate
+from governance.models import Indicator, LedgerEntry, PlanYear, Risk, SubmittedUpdate
 from governance.plan import validators
 from governance.plan.actions import progress
 from governance.plan.permissions import has_active_account, validate_plan_lead
@@ -16,17 +17,32 @@ from governance.plan.rounds.actions.rounds import get_or_create_link
 from governance.plan.rounds.items import Item, State, load_figures
 from signpost.errors import ErrorDetail
 
+_DIRECT_CHANGES = ("risk.changed", "indicator.reading_added", "indicator.reading_changed", "indicator.imported")
+
 
 def publish_updates(*, year: PlanYear, update_ids: Collection[int], by: Actor) -> int:
-    """Publish these updates as they were sent, and return how many. Any that has changed since it was read is skipped."""
+    """Publish these updates as they were sent, and return how many.
+
+    An update is skipped if it has changed since it was read, or if it would replace something newer.
+    """
     with chain.write_transaction():
         raise_if_errors(validate_plan_lead(year=year, by=by))
         published = 0
-        for item in selectors.list_waiting(year):
-            if item.pending and item.pending.pk in update_ids:
+        waiting = selectors.list_waiting(year)
+        overtaken = find_overtaken(waiting)
+        for item in waiting:
+            if item.pending and item.pending.pk in update_ids and item.pending.pk not in overtaken:
                 publish_item(item=item, update=item.pending, by=by)
                 published += 1
         return published
+
+
+def find_overtaken(items: Iterable[Item]) -> set[int]:
+    """Return the IDs of the waiting updates whose risk or figures someone has changed since they were sent."""
+    updates = {subject_of(item.subject): item.pending.pk for item in items if item.pending and not item.progress}
+    entries = LedgerEntry.objects.filter(subject__in=updates, action__in=("update.submitted", *_DIRECT_CHANGES))
+    last_actions = dict(entries.order_by("seq").values_list("subject", "action"))
+    return {updates[subject] for subject, action in last_actions.items() if action in _DIRECT_CHANGES}
 
 
 def publish_item(*, item: Item, update: SubmittedUpdate, by: Actor) -> None:

@@ -48,6 +48,7 @@ def queue(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
         round=round,
         page=page,
         verb=verb,
+        overtaken=review.find_overtaken(page),
         rows=[
             (item, item.pending, item.describe(item.pending), not review.validate_owner_can_reply(item))
             for item in page
@@ -137,7 +138,8 @@ def _publish(request: HttpRequest, year: PlanYear, by: Person, verb: str) -> Non
         messages.success(request, f"{verb}ed {published} update{pluralize(published)}.")
     if skipped := len(ids) - published:
         messages.warning(
-            request, f"Skipped {skipped} update{pluralize(skipped)} that changed after you opened the page."
+            request,
+            f"Skipped {skipped} update{pluralize(skipped)} that changed after you opened the page, or would replace a newer value.",
         )
     if not ids:
         messages.warning(request, f"Select the updates to {verb.lower()}.")

@@ -8,6 +8,7 @@ from governance.ui.buttons.registry import MODELS
 
 
 class RedactView(RecordActionView):
+    is_urgent = True
     page_title = "Redact from public view"
     form_class = WithholdForm
     action = staticmethod(redaction_actions.withhold)

@@ -39,6 +39,18 @@ def test_an_owner_updates_it_by_link_and_the_lead_reviews_it(client, lead, plan,
     assert "has been accepted" in client.get(url).text
 
 
+def test_accepting_all_does_not_replace_the_leads_newer_score(cast, client, lead, plan, risk):
+    send(client, get_link(open_round(plan.year), risk))
+    queue = reverse("rounds_admin:review", args=[plan.year.pk])
+    edit_risk(risk=risk, likelihood=1, impact=1, by=cast.lead)
+
+    result = lead.post(queue, {"all": "", "shown": SubmittedUpdate.objects.get().pk}, follow=True).text
+
+    assert Risk.objects.get().score == 1
+    assert "Skipped 1 update" in result
+    assert "changed since this was sent, so edit or discard it" in result
+
+
 def test_an_owner_updates_it_when_signed_in(cast, plan, risk):
     edit_risk(risk=risk, owner=plan.owner, by=BY)
     review.set_review(year=plan.year, review_updates=False, by=BY)

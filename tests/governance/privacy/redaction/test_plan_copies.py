@@ -23,12 +23,12 @@ from governance.meetings.actions import agenda, papers, schedule
 from governance.models import BoardReport, Decision, Indicator, Paper, Pin, PinnedFile, PlanAction, Post
 from governance.plan.actions import content, progress, years
 from governance.privacy.actions import dispose, erase
-from governance.privacy.hiding.columns import ERASED
 from governance.privacy.hiding.indicators import PRIVATE_NOTICE
 from governance.privacy.redaction import actions as redaction_actions
 from governance.privacy.redaction import report_files
 from governance.reports import actions as report_actions
 from governance.reports import briefing_note, formats, inspection_pack
+from signpost.erasure import ERASED
 from signpost.exports import letterhead
 from tests import answers
 from tests.errors import raises_code

@@ -14,7 +14,7 @@ from governance.models import LedgerEntry, Post, StakeholderGroup, Withholding
 from governance.privacy.redaction.actions import withhold
 from tests import accounts
 from tests.factories import governance as making
-from tests.governance.support import approval_rounds
+from tests.governance.support import approval_rounds, officers
 
 pytestmark = pytest.mark.django_db
 
@@ -86,3 +86,14 @@ def test_redacted_text_cannot_be_found_or_exported_by_other_officers(cast, lead)
         for file_format in ("csv", "xlsx"):
             assert text in download(lead, WORKSHOPS, file_format)
             assert text not in download(outsider, WORKSHOPS, file_format)
+
+
+def test_a_refused_post_draws_no_form(cast):
+    group = actions.save_group(name="Carers", by=cast.lead)
+    url = reverse("groups_admin:edit", args=[group.pk])
+    assert 'name="name"' in officers.signed_in(cast.lead).get(url).text
+
+    refused = officers.signed_in(cast.chair).post(url, {"name": "Parents"})
+
+    assert refused.status_code == 422
+    assert 'name="name"' not in refused.text

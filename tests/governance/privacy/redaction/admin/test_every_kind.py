@@ -10,11 +10,12 @@ from governance.core.ledger.registry import get_model
 from governance.core.ledger.serializers import subject_of
 from governance.models import Appendix, Edition, Erasure, ErasureRequest, FeedbackTheme, LegalHold, Person, Withholding
 from governance.privacy.erasure import blockers as erasure_blockers
-from governance.privacy.hiding.columns import ERASED, SLUG_COLUMN
+from governance.privacy.hiding.columns import SLUG_COLUMN
 from governance.privacy.hiding.kinds import KINDS
 from governance.privacy.hiding.reader import redacted
 from governance.states import EditionState
 from search.indexing import outbox
+from signpost.erasure import ERASED
 from tests import accounts
 from tests.factories.governance import BY
 
