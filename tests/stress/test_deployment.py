@@ -23,6 +23,7 @@ from benchmarks.support.served_site import DEPLOY, NGINX, served_site
 from benchmarks.support.traffic import run_traffic
 from signpost.inputs.limits import MAX_REQUEST_BYTES
 from tests.cms.support.file_paths import list_file_paths
+from tests.cms.support.token_paths import list_token_paths
 from tests.conftest import fresh_copy
 from tests.stress.database_roles import site_role
 
@@ -169,19 +170,8 @@ def test_the_worker_sends_a_queued_email_and_its_link_is_not_logged(site, visito
 
 
 def test_no_log_holds_a_query_a_token_or_a_file_name(site, visitor):
-    token_routes = (
-        "account_confirm_email",
-        "governance:consultation-own-comment",
-        "governance:report",
-        "governance:review",
-        "localoffer:own-comment",
-        "localoffer:withdraw-comment",
-        "localoffer:confirm-listings",
-        "localoffer:send-answer",
-        "localoffer:provider-link",
-    )
     paths = [
-        *(reverse(name, args=[PRIVATE]) for name in token_routes),
+        *list_token_paths(PRIVATE),
         *list_file_paths(PRIVATE),
         f"/missing/?q={PRIVATE}",
         f"{SEARCH}?q={PRIVATE}",

@@ -21,7 +21,7 @@ NOT_CONTENT = re.compile(
 # Matched anywhere, because an email program can damage either end of a link.
 PRIVATE_LINK = re.compile(
     r"(?:offer/comments|confirm-listings|still-right|providers/sign-in|your-comment|say/review|updates/send"
-    r"|reset/key|confirm-email)\W*\w",
+    r"|reset/key|confirm-email|password_reset|weekly-email)\W*\w",
     re.IGNORECASE,
 )
 OWN_DOCUMENT = re.compile(r"/documents/\d+/")

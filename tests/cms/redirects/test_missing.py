@@ -1,7 +1,5 @@
 """Counting missing paths, and the report that lists them."""
 
-import re
-
 import pytest
 from bs4 import BeautifulSoup
 from wagtail.contrib.redirects.models import Redirect
@@ -10,10 +8,9 @@ from cms.demo import old_website
 from cms.models import MissingPath, StandardPage
 from cms.redirects.missing import actions
 from cms.redirects.missing.screening import can_store
-from governance import urls as governance_urls
-from localoffer import urls as local_offer_urls
 from signpost.background.counts import flush_all
 from tests.accounts import signed_in
+from tests.cms.support.token_paths import list_token_paths
 
 REPORT = "/admin/reports/missing-pages/"
 
@@ -68,11 +65,8 @@ def test_a_private_or_useless_path_is_not_stored(path):
 
 
 def test_no_route_with_a_token_is_stored_even_when_damaged():
-    routes = [f"local-offer/{each.pattern}" for each in local_offer_urls.urlpatterns]
-    routes += [str(each.pattern) for each in governance_urls.urlpatterns]
-    paths = [re.sub("<.*?>", "cut", f"/x{route}") for route in routes if "token>" in route]
+    paths = [path.replace("/", "/x", 1) for path in list_token_paths("cut")]
 
-    assert paths
     assert [path for path in paths if can_store(path)] == []
 
 

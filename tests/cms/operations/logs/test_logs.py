@@ -9,6 +9,7 @@ from cms.operations.logs.formatting import LogFormatter
 from cms.operations.logs.redaction import redact_text
 from cms.operations.server.proxy import FROM_TRUSTED_PROXY
 from tests.cms.support.file_paths import list_file_paths
+from tests.cms.support.token_paths import list_token_paths
 
 
 @pytest.fixture
@@ -48,6 +49,23 @@ def test_tokens_are_not_logged(client, log, url):
 
     assert re.search("<token>|<key>", log.text)
     assert "s3cret" not in log.text
+
+
+def test_no_route_has_its_token_logged(client, log):
+    for path in list_token_paths("s3cret"):
+        if not path.startswith("/admin/password_reset/"):  # Wagtail's own reset is replaced, so it issues no tokens
+            client.get(path)
+
+    assert "s3cret" not in log.text
+
+
+def test_nginx_logs_no_token_or_file_name(pytestconfig):
+    config = (pytestconfig.rootpath / "ops/deploy/nginx.conf").read_text()
+    patterns = [pattern.replace("(?<", "(?P<") for pattern in re.findall(r'^ +"~(.+)" \$signpost_start', config, re.M)]
+
+    for path in (*list_token_paths("s3cret"), *list_file_paths("s3cret")):
+        first_match = next(filter(None, (re.search(pattern, path) for pattern in patterns)))
+        assert "s3cret" not in first_match["signpost_start"]
 
 
 def test_a_path_cannot_add_a_line(client, log):
