@@ -58,7 +58,7 @@ class DirectEmailBackend(BaseEmailBackend):
         except OSError:
             raise
         except Exception as error:
-            raise mail_errors.BackendError(type(error).__name__) from error
+            raise mail_errors.BackendError(mail_errors.describe(error)) from error
         if count == 0 and not self.fail_silently and any(message.recipients() for message in email_messages):
             raise mail_errors.BackendError("the backend sent nothing")
         return count

@@ -5,6 +5,7 @@ import traceback
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from smtplib import SMTPRecipientsRefused, SMTPResponseException
+from urllib.error import HTTPError
 
 from django.core.cache import caches
 from django.utils import timezone
@@ -54,10 +55,12 @@ def is_bad_address(error: OSError) -> bool:
     )
 
 
-def describe(error: OSError) -> str:
-    """Return the reply codes, such as "550 5.7.54", or else the error's type. The text may quote an address."""
+def describe(error: Exception) -> str:
+    """Return the codes, such as "550 5.7.54" or "HTTP 403", or else the error's type. Its text may quote an address."""
     if isinstance(error, BackendError):
         return str(error)
+    if status := _get_http_status(error):
+        return f"HTTP {status}"
     codes = {f"{reply} {read_status(text)}".strip() for reply, text in _get_replies(error)}
     return ", ".join(sorted(codes)) or type(error).__name__
 
@@ -90,7 +93,14 @@ def read_status(text: str) -> str:
     return match[1] if match else ""
 
 
-def _get_replies(error: OSError) -> list[tuple[int, str]]:
+def _get_http_status(error: Exception) -> int | None:
+    """Read urllib's errors, as Microsoft Graph's backend raises, and those that hold a response, as requests' do."""
+    if isinstance(error, HTTPError):
+        return error.code
+    return getattr(getattr(error, "response", error), "status_code", None)
+
+
+def _get_replies(error: Exception) -> list[tuple[int, str]]:
     replies: list[tuple[int, bytes | str]] = []
     if isinstance(error, SMTPRecipientsRefused):
         replies += error.recipients.values()

@@ -1,8 +1,13 @@
 from smtplib import SMTPDataError, SMTPRecipientsRefused
+from unittest.mock import Mock
+from urllib.error import HTTPError
 
 import pytest
+import requests
+from django.core.mail import EmailMessage
 
 from signpost.background import mail_errors
+from signpost.background.mail import DirectEmailBackend
 
 
 @pytest.mark.parametrize(
@@ -37,3 +42,24 @@ def test_the_senders_full_mailbox_is_not_a_bad_address():
     error = SMTPDataError(554, b"5.2.2 mailbox full; site@example.org")
 
     assert (mail_errors.is_bad_address(error), mail_errors.describe(error)) == (False, "554 5.2.2")
+
+
+class ServiceError(Exception):
+    status_code = 403
+
+
+@pytest.mark.parametrize(
+    "error",
+    [
+        HTTPError("https://graph.example.org/users/a@example.org/sendMail", 403, "Forbidden", {}, None),
+        requests.HTTPError("a@example.org", response=Mock(status_code=403)),
+        ServiceError("a@example.org"),
+    ],
+)
+def test_a_web_services_error_keeps_its_http_status(monkeypatch, error):
+    monkeypatch.setattr("signpost.background.mail.get_connection", Mock(side_effect=error))
+
+    with pytest.raises(OSError) as raised:  # noqa: PT011 (the backend's promise)
+        DirectEmailBackend().send_messages([EmailMessage(to=["a@example.org"])])
+
+    assert mail_errors.describe(raised.value) == "HTTP 403"
