@@ -7,10 +7,14 @@ from typing import TYPE_CHECKING
 from django.conf import settings
 from django.core.wsgi import get_wsgi_application
 
+from signpost.default_settings import use_queue_by_default
+
 if TYPE_CHECKING:
     from _typeshed.wsgi import StartResponse, WSGIEnvironment
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cms.settings")
+if not settings.configured:  # otherwise a command has chosen, such as runserver
+    use_queue_by_default()
 _django_application = get_wsgi_application()
 
 from cms import checks  # noqa: E402  these need the settings and models that the line above makes ready

@@ -37,6 +37,7 @@ def _answer_calls() -> None:
     from django.db import connection
     from django.urls import reverse
 
+    os.environ.setdefault("TASKS", "immediate")  # there is no worker, and the timings include each task
     import cms.wsgi  # noqa: F401 (sets up Django)
 
     reverse("wagtailadmin_home")  # imports every view

@@ -6,13 +6,11 @@ import io
 import os
 import sys
 
-import environ
 from django.core.management import execute_from_command_line
 
-from signpost.resources import site_directory
+from signpost.default_settings import use_queue_by_default
 from signpost.version import get_version
 
-# Other commands run tasks at once, because there may be no worker to empty the queue.
 QUEUE_COMMANDS = ("serve", "worker")
 
 
@@ -26,8 +24,7 @@ def main() -> None:
         sys.stdout.reconfigure(errors="backslashreplace")  # the locale may have no curly quotes
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cms.settings")
     if arguments and arguments[0] in QUEUE_COMMANDS:
-        environ.Env.read_env(site_directory() / ".env")  # first, so that its TASKS beats the default
-        os.environ.setdefault("TASKS", "database")
+        use_queue_by_default()
     execute_from_command_line(["signpost", *arguments])
 
 

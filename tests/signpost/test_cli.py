@@ -64,3 +64,17 @@ def test_a_character_that_the_locale_lacks_is_escaped():
     output = subprocess.check_output(command, env=os.environ | {"PYTHONIOENCODING": "ascii"})
 
     assert output.strip() == rb"\u2019"
+
+
+@pytest.mark.slow
+def test_another_web_server_defaults_to_the_queue(tmp_path):
+    script = f"""
+import os, pathlib, signpost.resources
+signpost.resources.site_directory = lambda: pathlib.Path({str(tmp_path)!r})
+del os.environ["TASKS"]
+import cms.wsgi
+from signpost.background.tasks import is_queue_enabled
+print(is_queue_enabled())
+"""
+
+    assert subprocess.check_output([sys.executable, "-c", script], text=True).strip() == "True"

@@ -53,11 +53,13 @@ class Command(BaseCommand):
             listener = startup.listen(host, port)
         except ImproperlyConfigured as error:
             raise CommandError(str(error), returncode=2) from error
+        port = listener.getsockname()[1]  # the system chooses one for --port 0
+        startup.use_port_in_links(port)
         warm_up()
         connections.close_all()  # forked processes must not share a connection
         logging.getLogger("signpost.access").setLevel(logging.INFO)
         logging.getLogger("django.request").setLevel(logging.ERROR)  # the access log already has each 4xx response
-        url = f"http://{f'[{host}]' if ':' in host else host}:{listener.getsockname()[1]}"
+        url = f"http://{f'[{host}]' if ':' in host else host}:{port}"
         self.stdout.write(f"Serving the site at {url}/. Press Ctrl+C to stop.")
         if url != settings.SITE_URL:
             self.stdout.write(f"Its public URL (SITE_URL) is {settings.SITE_URL}/.")

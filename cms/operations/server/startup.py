@@ -2,6 +2,7 @@
 
 import errno
 import logging
+import os
 import socket
 import subprocess
 import sys
@@ -12,6 +13,7 @@ from django.core.exceptions import ImproperlyConfigured
 from django.core.servers.basehttp import get_internal_wsgi_application
 from django.db import DatabaseError, connection
 from django.db.migrations.executor import MigrationExecutor
+from wagtail.models import Site
 
 from cms import health
 from cms.bootstrap import static_files
@@ -51,6 +53,21 @@ def listen(host: str, port: int) -> socket.socket:
         else:
             message = f"Cannot listen on {host}, port {port}: {error}"
         raise ImproperlyConfigured(message) from error
+
+
+def use_port_in_links(port: int) -> None:
+    """Point the default SITE_URL at the port that is being served. One that was set is left alone."""
+    if "SITE_URL" in os.environ:
+        return
+    settings.SITE_URL = f"http://127.0.0.1:{port}"
+    settings.WAGTAILADMIN_BASE_URL = settings.SITE_URL
+    # For a worker that is not forked. The last two default to names made from SITE_URL, and must not change with it.
+    for name in ("SITE_URL", "SEARCH_INDEX", "CHECKPOINT_ORIGIN"):
+        os.environ[name] = getattr(settings, name)
+    # Wagtail's emails take a page's URL from its site.
+    for site in Site.objects.filter(is_default_site=True, hostname="127.0.0.1").exclude(port=port):
+        site.port = port
+        site.save(update_fields=["port"])
 
 
 def load_application() -> WSGIApplication:

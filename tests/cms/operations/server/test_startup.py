@@ -1,6 +1,7 @@
 """`serve` loads the models first, and says why it cannot start."""
 
 import logging
+import os
 import shutil
 import socket
 import sys
@@ -12,6 +13,7 @@ from django.contrib.staticfiles.storage import staticfiles_storage
 from django.core.exceptions import ImproperlyConfigured
 from django.core.management import CommandError, call_command
 from django.db.migrations.recorder import MigrationRecorder
+from wagtail.models import Site
 
 from cms.operations.jobs.schedule import get_schedule
 from cms.operations.jobs.worker import Worker
@@ -151,6 +153,20 @@ def server_options(start, monkeypatch):
 
     monkeypatch.setattr("cms.management.commands.serve.serve", serve)
     return given
+
+
+def test_links_follow_the_port_unless_site_url_is_set(start, home, settings, monkeypatch, capsys):
+    settings.SITE_URL = settings.WAGTAILADMIN_BASE_URL = "http://127.0.0.1:8000"
+    monkeypatch.setattr(os, "environ", dict(os.environ))
+    start()
+    assert settings.WAGTAILADMIN_BASE_URL == "http://127.0.0.1:8000"
+    capsys.readouterr()
+
+    del os.environ["SITE_URL"]
+    start()
+
+    assert f"Serving the site at {settings.SITE_URL}/" in capsys.readouterr().out
+    assert settings.SITE_URL == settings.WAGTAILADMIN_BASE_URL == Site.objects.get().root_url == os.environ["SITE_URL"]
 
 
 @pytest.mark.parametrize(("cores", "processes"), [(1, 1), (16, 4)])
