@@ -10,11 +10,12 @@ from django.views.decorators.http import require_safe
 
 from cms import health
 from cms.middleware.form_tickets import has_ticket
-from cms.middleware.storage_errors import is_disk_full, render_disk_full
+from cms.middleware.storage_errors import render_disk_full
 from cms.middleware.unsaved_forms import render_session_ended
 from cms.templating.environment import site_settings
 from signpost.colours import BLACK, WHITE, mix
 from signpost.inputs.csrf import is_same_origin
+from signpost.storage_errors import is_disk_full
 
 
 @require_safe

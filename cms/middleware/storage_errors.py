@@ -1,9 +1,6 @@
 """Give users their form back, instead of a server error, when the database is busy or the disk is full."""
 
-import errno
 import logging
-import sqlite3
-from collections.abc import Iterator
 from http import HTTPStatus
 from typing import Any
 
@@ -17,13 +14,9 @@ from django.utils.deprecation import MiddlewareMixin
 
 from cms.middleware.unsaved_forms import describe_form
 from signpost.inputs.limits import MB
+from signpost.storage_errors import is_database_busy, is_disk_full
 
 RETRY_AFTER_SECONDS = 30
-# PostgreSQL's lock_not_available and deadlock_detected.
-POSTGRESQL_BUSY = frozenset({"55P03", "40P01"})
-
-SQLITE_FULL = (sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR_SHMSIZE)
-POSTGRESQL_FULL = "53100"
 # These upload with JavaScript, and show a message only from a successful JSON response.
 MULTIPLE_UPLOAD_VIEWS = ("wagtaildocs:add_multiple", "wagtailimages:add_multiple")
 UPLOAD_ERROR = "The file was not saved, because the server’s disk is full. Tell whoever runs the server."
@@ -66,32 +59,6 @@ def render_busy(request: HttpRequest) -> HttpResponse:
     response["Retry-After"] = str(RETRY_AFTER_SECONDS)
     add_never_cache_headers(response)
     return response
-
-
-def _iter_causes(error: BaseException | None) -> Iterator[BaseException]:
-    while error is not None:
-        yield error
-        error = error.__cause__ or error.__context__
-
-
-def is_database_busy(error: BaseException | None) -> bool:
-    """Return whether the error, or one that it wraps, means that another connection held a lock."""
-    # The low byte of an extended SQLite error code is the primary code.
-    return any(
-        getattr(cause, "sqlite_errorcode", 0) & 0xFF == sqlite3.SQLITE_BUSY
-        or getattr(cause, "sqlstate", None) in POSTGRESQL_BUSY
-        for cause in _iter_causes(error)
-    )
-
-
-def is_disk_full(error: BaseException | None) -> bool:
-    """Return whether the error, or one that it wraps, means that there was no room to write."""
-    return any(
-        getattr(cause, "errno", None) in (errno.ENOSPC, errno.EDQUOT)
-        or getattr(cause, "sqlite_errorcode", None) in SQLITE_FULL
-        or getattr(cause, "sqlstate", None) == POSTGRESQL_FULL
-        for cause in _iter_causes(error)
-    )
 
 
 def render_disk_full(request: HttpRequest, *, form: dict[str, Any] | None = None) -> HttpResponse:

@@ -8,6 +8,7 @@ from django.core.management.base import CommandParser
 from localoffer.guides.importer import MissingIndexPageError, import_guides
 from localoffer.imports.actions.run import ImportCounts
 from signpost.cli.base import QuickStartCommand
+from signpost.storage_errors import is_disk_full
 
 
 class Command(QuickStartCommand):
@@ -20,6 +21,8 @@ class Command(QuickStartCommand):
         try:
             outcome = import_guides(options["folder"], say=self.stdout.write)
         except (OSError, MissingIndexPageError) as error:
+            if is_disk_full(error):  # some guides may have been saved, so the counts below would be wrong
+                raise
             self.stderr.write(str(error))
             self.stdout.write(str(ImportCounts()))
             raise SystemExit(2) from None

@@ -14,10 +14,10 @@ from django.test import Client
 from django.urls import reverse
 
 from cms.middleware.form_tickets import TICKET_FIELD
-from cms.middleware.storage_errors import is_database_busy
 from cms.models import User
 from localoffer.lib import antispam
 from localoffer.models import Comment, Service
+from signpost.storage_errors import is_database_busy
 from tests.localoffer.support.editors import form_of
 
 pytestmark = pytest.mark.only_on("sqlite", reason="only SQLite has a single write lock")

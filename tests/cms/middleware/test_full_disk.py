@@ -12,9 +12,10 @@ from django.test import Client
 from django.urls import reverse
 from wagtail.documents import get_document_model
 
-from cms.middleware.storage_errors import UPLOAD_ERROR, is_disk_full
+from cms.middleware.storage_errors import UPLOAD_ERROR
 from cms.models import User
 from signpost.inputs.pending_uploads import PendingUpload
+from signpost.storage_errors import is_disk_full
 
 
 def fail(*args, **kwargs):
