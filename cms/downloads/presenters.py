@@ -1,5 +1,7 @@
 """A page's latest draft as a printable document."""
 
+import json
+from hashlib import sha256
 from typing import Any
 
 from django.conf import settings
@@ -21,6 +23,7 @@ from signpost.pages.base import get_summary
 
 def build_outline(page: Page) -> Outline:
     draft = page.get_latest_revision_as_object()
+    version = hash_text(draft)
     summary = get_summary(draft)
     parts = [f'<div class="summary">{linebreaks(summary, autoescape=True)}</div>', *map(_render_block, draft.body)]
     status = _describe_status(page) + _describe_date(page)
@@ -34,7 +37,17 @@ def build_outline(page: Page) -> Outline:
         status,
         marking=get_marking(page.pk),
         language="en-GB" if language == settings.LANGUAGE_CODE else language,
+        identifier=version,
     )
+
+
+def hash_text(draft: Page) -> str:
+    """Identify the text that a Word file would replace. A revision's ID would not do: autosave overwrites revisions.
+
+    Call this before reading the body's blocks, which fills in their defaults.
+    """
+    text = json.dumps([get_summary(draft), draft.body.get_prep_value()], sort_keys=True, default=str)
+    return sha256(text.encode()).hexdigest()
 
 
 def build_marked_outline(draft: Page) -> Outline:

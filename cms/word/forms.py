@@ -40,6 +40,7 @@ class ChoicesForm(TextLimitsMixin, forms.Form):
     def __init__(self, data: Any, *, content: WordContent, draft: CurrentDraft, file_name: str) -> None:
         super().__init__(data or {})
         self.content = content
+        self.consent: forms.BoundField | None = None
         self._set_up_front_matter(draft.page, file_name, is_posted=bool(data))
         levels = draft.get_heading_levels()
         self.headings = {
@@ -71,6 +72,17 @@ class ChoicesForm(TextLimitsMixin, forms.Form):
         }
         if not data:
             self.data = {name: field.initial for name, field in self.fields.items()}
+
+    def ask_before_replacing(self, draft: CurrentDraft) -> None:
+        """Add a tick box. It is named for the draft's text, so that a tick does not cover a later edit."""
+        field = forms.BooleanField(
+            required=False, label="Replace the draft, and lose any edits that are not in my file"
+        )
+        self.consent = self._add(f"replace_{draft.version}", field)
+
+    @property
+    def lacks_consent(self) -> bool:
+        return self.consent is not None and not self.cleaned_data[self.consent.name]
 
     def _add(self, name: str, field: forms.Field) -> forms.BoundField:
         self.fields[name] = field

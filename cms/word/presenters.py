@@ -50,10 +50,13 @@ def _get_picture_url(picture: str | int | None) -> str:
     return get_rendition_or_not_found(image, EASY_READ_RENDITION).url if image else ""
 
 
-def compare(draft: CurrentDraft, blocks: list[RawBlock], *, summary: str) -> Comparison:
-    page = draft.page
-    before = _render_text(page, get_summary(page), draft.blocks.values())
-    return compare_html(before, _render_text(page, summary, blocks))
+def compare(draft: CurrentDraft, blocks: list[RawBlock], *, title: str, summary: str) -> Comparison:
+    return compare_html(_render_page(draft.page, draft.page.title), _render_text(draft.page, title, summary, blocks))
+
+
+def compare_pages(before: Page, after: Page) -> Comparison:
+    """Leave out any change of title, which a Word file does not replace."""
+    return compare_html(_render_page(before, after.title), _render_page(after, after.title))
 
 
 def list_losses(draft: CurrentDraft, blocks: list[RawBlock]) -> Iterator[str]:
@@ -82,6 +85,10 @@ def _word_can_express(block: RawBlock) -> bool:
     return block["type"] in ("heading", "paragraph", "table", "image", "quote")
 
 
-def _render_text(page: Page, summary: str, blocks: Iterable[RawBlock]) -> str:
+def _render_page(page: Page, title: str) -> str:
+    return _render_text(page, title, get_summary(page), page.body.get_prep_value())
+
+
+def _render_text(page: Page, title: str, summary: str, blocks: Iterable[RawBlock]) -> str:
     rendered = [render_block(page, block) for block in blocks]
-    return "".join([format_html("<p>Summary: {}</p>", summary), *rendered])
+    return "".join([format_html("<p>Title: {}</p><p>Summary: {}</p>", title, summary), *rendered])

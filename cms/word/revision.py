@@ -18,7 +18,7 @@ from django.conf import settings
 from wagtail.models import Page
 from wagtail.rich_text import expand_db_html
 
-from cms.downloads.presenters import build_marked_outline
+from cms.downloads.presenters import build_marked_outline, hash_text
 from cms.models import ActionPlanPage
 from cms.word.parts import KEPT, Part, split_into_parts
 from signpost.blocks.raw_data import map_strings
@@ -27,6 +27,7 @@ from signpost.exports.letterhead import Letterhead
 from signpost.word.notices import Notices
 
 RawBlock = dict[str, Any]
+MAX_REVISIONS_SEARCHED = 50
 _NUMBER = re.compile(r"^\(?(?:\d[\d.]*|[a-zA-Z][.)])\)? ")
 
 
@@ -35,12 +36,19 @@ class CurrentDraft:
 
     def __init__(self, page: Page) -> None:
         self.page = page
+        self.version = hash_text(page)
         self.blocks: dict[str, RawBlock] = {block["id"]: block for block in page.body.get_prep_value()}
         # A plan's download ends with its actions, which are not in the page's body.
         self.marked_ids = {*self.blocks, *(["generated"] if isinstance(page, ActionPlanPage) else [])}
         self._parts = _read_back(page) if self.marked_ids else {}
         self._pictures = self._index_pictures()
         self._parts = {key: [self._reuse_picture(part) for part in parts] for key, parts in self._parts.items()}
+
+    def find_earlier(self, version: str) -> Page | None:
+        """Return the page as it was at `version`, if its recent history has that text."""
+        revisions = self.page.revisions.order_by("-created_at")[:MAX_REVISIONS_SEARCHED]
+        pages = (revision.as_object() for revision in revisions)
+        return next((page for page in pages if hash_text(page) == version), None)
 
     def get_heading_levels(self) -> dict[str, str]:
         """Return "h2" or "h3" for the text of each heading, without its number."""

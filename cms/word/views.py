@@ -53,7 +53,8 @@ class WordImportView(ImportView):
         return build_breadcrumbs(self.page_title, (page.get_admin_display_title(), reverse(view, args=[page.pk])))
 
     def get_details(self, form: UploadForm) -> dict[str, Any]:
-        return {"html": form.document.html, "notices": form.document.notices}
+        document = form.document
+        return {"html": document.html, "notices": document.notices, "version": document.identifier}
 
     def get_options_form(self, data: Any) -> ChoicesForm:
         has_easy_read = "easy_read" in self.page.body.stream_block.child_blocks
@@ -117,10 +118,36 @@ class RevisePageView(WordImportView):
         lock = page.get_lock()
         return [lock.get_message(user)] if lock and lock.for_user(user) else []
 
+    def get_options_form(self, data: Any) -> ChoicesForm:
+        options = super().get_options_form(data)
+        if self._may_lose_edits():
+            options.ask_before_replacing(self.draft)
+        return options
+
+    def _may_lose_edits(self) -> bool:
+        if version := self.details.get("version"):
+            return bool(self.draft.blocks) and version != self.draft.version
+        # Nothing says how old this file is, so any edit since the page was created may be missing from it.
+        return bool(self.draft.blocks) and self.page.revisions.count() > 1
+
+    def is_confirmed(self, options: Any, preview_key: str) -> bool:
+        return super().is_confirmed(options, preview_key) and not options.lacks_consent
+
+    def _explain_refusal(self, options: ChoicesForm) -> None:
+        is_same_preview = self.request.POST["confirm"] == self.get_preview_key(options)
+        if is_same_preview and options.consent is not None:
+            message = "Tick this box to save, or download the draft again and make your changes in that file."
+            options.add_error(options.consent.name, ValidationError(message, code="would_replace_edits"))
+        else:
+            self.warnings.append("The draft was edited after your preview. Check the changes again, then save.")
+
     def _prepare_preview(self, options: ChoicesForm, blocks: list[RawBlock]) -> None:
         super()._prepare_preview(options, blocks)
         if "confirm" in self.request.POST:
-            self.warnings.append("The draft was edited after your preview. Check the changes again, then save.")
+            self._explain_refusal(options)
+        version = self.details.get("version")
+        if options.consent is not None and version and (downloaded := self.draft.find_earlier(version)):
+            self.later_edits = presenters.compare_pages(downloaded, self.page)
         if options.content.title not in ("", options.cleaned_data["title"]):
             self.notices.append(
                 f"The title in Word (“{options.content.title}”) is not used. You can change the title below."
@@ -135,7 +162,8 @@ class RevisePageView(WordImportView):
         if actions.get_displaced_comments(self.page, blocks):
             self.notices.append("Colleagues’ open comments on the changed text will move to the page’s title.")
         self.losses = list(presenters.list_losses(self.draft, blocks))
-        self.comparison = presenters.compare(self.draft, blocks, summary=options.cleaned_data["summary"])
+        data = options.cleaned_data
+        self.comparison = presenters.compare(self.draft, blocks, title=data["title"], summary=data["summary"])
         self.is_unchanged = blocks == list(self.draft.blocks.values())
 
 

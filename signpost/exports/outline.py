@@ -99,6 +99,8 @@ class Outline:
     # A warning for the top of every page, such as “Not for publication”.
     marking: str = ""
     language: str = "en-GB"
+    # Stored in a Word file's properties, to recognise the file if it comes back.
+    identifier: str = ""
 
     @property
     def full_title(self) -> str:

@@ -26,6 +26,7 @@ def render(outline: Outline, letterhead: Letterhead) -> bytes:
     properties.title = outline.full_title[:MAX_PROPERTY_LENGTH]
     properties.author = letterhead.name
     properties.language = outline.language
+    properties.identifier = outline.identifier
     properties.created = timezone.now()
     styles = Styles(document)
     styles.set_language(outline.language)

@@ -67,6 +67,10 @@ class ImportView(WagtailAdminTemplateMixin, View):
         """Return text that changes whenever the user must see a new preview before confirming."""
         return repr(options.cleaned_data)
 
+    def is_confirmed(self, options: forms.Form, preview_key: str) -> bool:
+        """Return whether to import now. Otherwise the preview is shown again."""
+        return self.request.POST.get("confirm") == preview_key
+
     def get(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
         is_post = request.method == "POST"
         self.token = request.GET.get("upload", "")
@@ -121,7 +125,7 @@ class ImportView(WagtailAdminTemplateMixin, View):
             return self.render(form=options)
         # Import only what was previewed. Changed choices get a new preview.
         choices = self.get_preview_key(options)
-        is_confirmed = self.request.POST.get("confirm") == choices
+        is_confirmed = self.is_confirmed(options, choices)
         result = self._try_import(options, errors_to=options, dry_run=not is_confirmed)
         if not (result and is_confirmed):
             return self.render(form=options, preview=result, choices=choices)

@@ -46,6 +46,7 @@ _PARSE_ERRORS = (
     RuntimeError,
 )
 _RELATIONSHIPS = "{http://schemas.openxmlformats.org/package/2006/relationships}"
+_IDENTIFIER = "{http://purl.org/dc/elements/1.1/}identifier"
 # By the code of the notice.
 _UNPRINTED = {
     "comments": "comments",
@@ -68,10 +69,12 @@ class WordDocument:
 
     `p.title` is the title, and `p.left-out` marks where something could not be shown. In a file that Signpost wrote,
     `p.summary` and `p.status` are its front matter, and `div[data-block]` holds a block that Word cannot edit.
+    `identifier` comes from the file's properties.
     """
 
     html: str
     notices: list[str]
+    identifier: str
 
 
 def read_word(data: bytes) -> WordDocument:
@@ -166,7 +169,8 @@ def _read(package: Package) -> WordDocument:
     tables.prepare_tables(body, styles)
 
     soup = tidy(placeholders.fill(trim_spaces(_convert(package, notices))), notices)
-    return WordDocument(add_directions(str(soup)), notices.as_list())
+    identifier = package.read_first("core-properties").findtext(_IDENTIFIER, "")
+    return WordDocument(add_directions(str(soup)), notices.as_list(), identifier)
 
 
 def _name_page_design(body: Element, margins: list[Element], notices: Notices) -> None:

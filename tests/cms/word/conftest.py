@@ -9,9 +9,11 @@ def upload(signed_in_editor, client):
 
 @pytest.fixture
 def confirm(client):
-    def post(preview, **changes):
+    def post(preview, *, tick=True, **changes):
         defaults = {field.name: field.value() or "" for field in preview.context["form"]}
         data = defaults | {"confirm": preview.context["choices"]} | changes
+        if tick and (consent := preview.context["form"].consent) is not None:
+            data[consent.name] = "on"
         return client.post(preview.context["view"].action_url, data)
 
     return post

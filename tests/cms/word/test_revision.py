@@ -61,7 +61,7 @@ def test_download_comes_back_with_only_its_edit(page, client, upload, confirm):
     before = latest(page)
 
     preview = upload(url(page), download_and_edit(client, page))
-    confirm(preview)
+    confirm(preview, tick=False)
 
     view, after = preview.context["view"], latest(page)
     assert [(each.before, each.after) for each in view.comparison.changed] == [
@@ -122,6 +122,64 @@ def test_edit_after_the_preview_needs_a_new_preview(page, upload, confirm):
 
     assert confirm(preview).context["view"].warnings
     assert "New text" not in str(latest(page))
+
+
+def edit_on_site(page, heading, **options):
+    draft = StandardPage.objects.get(pk=page.pk).get_latest_revision_as_object()
+    draft.body[0] = ("heading", heading)
+    return draft.save_revision(**options)
+
+
+def test_edits_since_the_download_are_shown_and_lost_only_by_choice(page, client, upload, confirm):
+    file = download_and_edit(client, page)
+    edit_on_site(page, "4. Waiting times")
+
+    refused = confirm(upload(url(page), file), tick=False)
+
+    form = refused.context["form"]
+    assert form.has_error(form.consent.name, "would_replace_edits")
+    assert [each.after for each in refused.context["view"].later_edits.changed] == ["4. Waiting times"]
+    assert latest(page)[0]["value"] == "4. Waiting times"
+
+    confirm(refused)
+
+    assert latest(page)[0]["value"] == "4. Waiting"
+
+
+def test_autosave_after_the_download_counts_as_an_edit(page, client, upload, confirm):
+    revision = edit_on_site(page, "4. Waits")
+    file = download_and_edit(client, page)
+    edit_on_site(page, "4. Waiting times", overwrite_revision=revision)
+
+    confirm(upload(url(page), file), tick=False)
+
+    assert latest(page)[0]["value"] == "4. Waiting times"
+
+
+def test_file_that_was_not_downloaded_replaces_no_edit_unasked(page, upload, confirm):
+    edit_on_site(page, "4. Waiting times")
+
+    confirm(upload(url(page), word_file(p("New text"))), tick=False)
+
+    assert "New text" not in str(latest(page))
+
+
+def test_tick_does_not_cover_a_later_edit(page, upload, confirm):
+    edit_on_site(page, "4. Waits")
+    preview = upload(url(page), word_file(p("New text")))
+    edit_on_site(page, "4. Waiting times")
+
+    confirm(confirm(preview), tick=False)
+
+    assert "New text" not in str(latest(page))
+
+
+def test_title_changed_after_the_preview_is_shown_as_a_change(page, client, upload, confirm):
+    preview = upload(url(page), download_and_edit(client, page))
+    page.title = "Delays"
+    page.save_revision()
+
+    assert confirm(preview).context["view"].comparison.changed[0].before == "Title: Delays"
 
 
 def test_comment_on_replaced_text_stays_visible(page, signed_in_editor, upload, confirm):

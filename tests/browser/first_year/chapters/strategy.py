@@ -314,6 +314,7 @@ def open_latest_email(council, name, subject):
 def upload_revision(council, page, *additions):
     fill(page, {"Word file": strategy_file.write(council.files, *additions)})
     save(page, "Preview import")
+    fill(page, {"Replace the draft, and lose any edits that are not in my file": True})
     save(page, "Save draft")
 
 
