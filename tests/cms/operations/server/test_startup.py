@@ -158,6 +158,7 @@ def server_options(start, monkeypatch):
 def test_links_follow_the_port_unless_site_url_is_set(start, home, settings, monkeypatch, capsys):
     settings.SITE_URL = settings.WAGTAILADMIN_BASE_URL = "http://127.0.0.1:8000"
     monkeypatch.setattr(os, "environ", dict(os.environ))
+    monkeypatch.setattr("django.db.connections.close_all", lambda: None)  # the home page is in a transaction
     start()
     assert settings.WAGTAILADMIN_BASE_URL == "http://127.0.0.1:8000"
     capsys.readouterr()
