@@ -29,9 +29,10 @@ from governance.documents.drafting.permissions import writes_for_lead
 from governance.documents.drafting.selectors import is_open_to_editors
 from governance.documents.permissions import GovernedPagePermissions
 from governance.models import Edition, Pin
-from governance.privacy.hiding import columns, reader
+from governance.privacy.hiding import reader
 from governance.privacy.redaction import permissions as redaction_permissions
 from governance.states import CORRECTABLE, EditionState
+from signpost.erasure import ERASED
 from signpost.errors import ErrorDetail
 from signpost.forms.pages import PageForm
 
@@ -244,10 +245,10 @@ class GovernedPage(Page):
         text = strip_tags(self.readable_html())
         if not text.strip():
             return [NO_TEXT]
-        if columns.ERASED in f"{self.title} {text}":
+        if ERASED in f"{self.title} {text}":
             return [
                 ErrorDetail(
-                    f"The draft contains “{columns.ERASED}”. Rewrite that part so that it reads without the erased text.",
+                    f"The draft contains “{ERASED}”. Rewrite that part so that it reads without the erased text.",
                     code="contains_erased_text",
                 )
             ]

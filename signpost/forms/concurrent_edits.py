@@ -71,7 +71,7 @@ class ConcurrentEditsMixin(forms.BaseForm):
         return [name for name in super().changed_data if not self.fields[name].disabled]
 
     def _digest_all(self) -> str:
-        digests = {}
+        digests: dict[str, str] = {}
         for form in redrawing.list_forms(self):
             stored = (bound for bound in list_guarded_fields(form) if bound.name in form.initial)
             digests |= {bound.html_name: digest_current(bound) for bound in stored}

@@ -47,7 +47,7 @@ def list_rules(model: Any, column: str) -> tuple[Rule, ...]:
 
 
 def get_rule(cell: Cell) -> Rule:
-    return next(rule for rule in list_rules(type(cell.row), cell.field.name) if not rule.when or rule.when(cell.row))
+    return next(rule for rule in list_rules(cell.model, cell.field.name) if not rule.when or rule.when(cell.row))
 
 
 def find_cells(is_wanted: Callable[[str], bool]) -> list[Cell]:

@@ -52,7 +52,7 @@ def erase_version(*, request: ErasureRequest, row: Model, by: Person) -> list[Er
             erase_from_row(request=request, row=target.row, edits=_list_edits(target), by=by, sha256=sha256)
         )
     for page in pages:
-        wagtail_copies.clear_page(type(page).objects.get(pk=page.pk))
+        wagtail_copies.clear_page(type(page)._base_manager.get(pk=page.pk))
     for upload in uploads:
         wagtail_copies.delete_upload(upload)
     files_erased.send(sender=Erasure, hashes=hashes)

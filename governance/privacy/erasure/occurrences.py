@@ -102,7 +102,7 @@ def _iter_occurrences(cell: Cell, matchers: Sequence[TextMatcher]) -> Iterator[O
 
 
 def group_edits(occurrences: Iterable[Occurrence]) -> dict[Cell, list[Edit]]:
-    edits = defaultdict(list)
+    edits: dict[Cell, list[Edit]] = defaultdict(list)
     for occurrence in occurrences:
         edits[occurrence.cell] += occurrence.edits
     return edits

@@ -246,6 +246,7 @@ def test_upgrade_does_not_block_a_launch(settings):
 
 @pytest.mark.usefixtures("places")
 def test_a_number_that_changed_after_the_page_was_opened_is_not_confirmed():
+    bootstrap.set_up()
     editor = signed_in("Editor")
     CrisisContact.objects.update(confirmed_on=None)
     opened = form_of(editor, CONFIRM)
