@@ -8,6 +8,7 @@ from datetime import date
 from django.db.models import Prefetch, Q, QuerySet
 from django.utils import timezone
 
+from governance.core.ledger import visibility
 from governance.documents import approval_status
 from governance.models import (
     CLOSED,
@@ -137,16 +138,17 @@ def current_themes() -> QuerySet[FeedbackTheme]:
 def public_editions() -> QuerySet[Edition]:
     """Return the editions whose record anyone may read.
 
-    The public must already know of the edition, from a workshop, consultation, submission or approval, and no board
-    may have taken it in private.
+    The public must already know of the edition, and no board may have taken it in private. They know of it from a
+    consultation, or from a workshop, submission or approval once its document has a public page.
     """
-    is_known = (
+    has_begun = (
         Q(state__in=approval_status.BEGUN)
         | Q(passages__isnull=False)
-        | Q(pk__in=Consultation.objects.public().values("edition"))
         | Q(workshops__state__in=(Workshop.State.PLANNED, Workshop.State.COMPLETED))
     )
-    known = Edition.objects.filter(is_known).values("pk")
+    has_public_page = Q(document__in=visibility.public_documents())
+    is_consulted_on = Q(pk__in=Consultation.objects.public().values("edition"))
+    known = Edition.objects.filter((has_begun & has_public_page) | is_consulted_on).values("pk")
     return Edition.objects.filter(pk__in=known).exclude(passages__submissions__access__in=CLOSED)
 
 

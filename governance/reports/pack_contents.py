@@ -160,7 +160,7 @@ def _get_coproduction(as_at: date) -> Item:
     editions = coproduction_selectors.public_editions()
     events = (
         (Engagement.objects.filter(edition__in=editions, is_removed=False), "held_on"),
-        (public_workshops().filter(state=Workshop.State.COMPLETED), "held_on"),
+        (public_workshops().filter(edition__in=editions, state=Workshop.State.COMPLETED), "held_on"),
         (Consultation.objects.public(), "opens_on"),
     )
     days = [rows.filter(**{f"{field}__lte": as_at}).aggregate(day=Max(field))["day"] for rows, field in events]

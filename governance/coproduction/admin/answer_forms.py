@@ -7,7 +7,7 @@ from django.utils.text import Truncator
 
 from governance.coproduction import actions, quoting, replacement
 from governance.coproduction.actions import answers
-from governance.coproduction.admin.forms import PUBLIC_TEXT, offer_sections_and_actions
+from governance.coproduction.admin.forms import offer_sections_and_actions, say_when_public
 from governance.coproduction.comments import Comment, Source
 from governance.coproduction.consultations.selectors import list_unsent
 from governance.models import Consultation, Edition, FeedbackTheme
@@ -131,7 +131,7 @@ class SelectedCommentsForm(BaseActionForm):
 class NewAnswerForm(SelectedCommentsForm, BaseAnswerForm):
     def configure(self, about: Edition) -> None:
         is_private = any(comment.source == Source.CIRCULATION for comment in self.comments)
-        self.intro = PRIVATE_TEXT if is_private else PUBLIC_TEXT
+        self.intro = PRIVATE_TEXT if is_private else say_when_public(about)
         sections = {comment.section for comment in self.comments}
         if len(sections) == 1:
             self.fields["section"].initial = sections.pop()
@@ -142,7 +142,7 @@ class EditAnswerForm(BaseAnswerForm, PrefilledForm):
     def configure(self, about: FeedbackTheme) -> None:
         super().configure(about)
         self.theme = about
-        self.intro = PRIVATE_TEXT if about.is_private else PUBLIC_TEXT
+        self.intro = PRIVATE_TEXT if about.is_private else say_when_public(about.edition)
         if about.sent_to_comments.exists():
             self.intro = f"{SENT_TEXT} {self.intro}"
         offer_sections_and_actions(self, about.edition, about.section)
@@ -169,13 +169,16 @@ class EarlierAnswerForm(SelectedCommentsForm):
 
 
 class PublishForm(ReviewerNamesForm, PrefilledForm):
-    intro = (
-        "Reviewers were promised that their comments would not be published. Check that this is in your own words "
-        "and identifies nobody. It will appear in board papers, and on the website once the draft is public."
-    )
     title = forms.CharField(label="Heading", max_length=TITLE_LENGTH)
     you_said = _you_said_field()
     response = _response_field()
+
+    def configure(self, about: FeedbackTheme) -> None:
+        super().configure(about)
+        self.intro = (
+            "Reviewers were promised that their comments would not be published. Check that this is in your own words. "
+            f"It will appear in board papers. {say_when_public(about.edition)}"
+        )
 
 
 class SendForm(BaseActionForm):

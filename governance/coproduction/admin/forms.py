@@ -7,7 +7,7 @@ from django import forms
 from django.db.models import Q
 from django.utils import timezone
 
-from governance.coproduction import actions, participation
+from governance.coproduction import actions, participation, selectors
 from governance.coproduction.sections import split_sections
 from governance.documents.draft_diff import preview_snapshot
 from governance.models import Edition, Engagement, StakeholderGroup
@@ -16,9 +16,14 @@ from governance.ui.base_forms import ActionModelForm, BaseActionForm
 from governance.ui.fields import PlanActionField, raise_errors, set_queryset, textarea
 from governance.ui.repeats import RepeatCheckForm
 
-PUBLIC_TEXT = "The public can read this once the draft is public. Do not name anyone."
 WHOLE_DOCUMENT = "The whole document"
 MAX_NUMBER_REACHED = 1_000_000
+
+
+def say_when_public(edition: Edition) -> str:
+    if selectors.public_editions().contains(edition):
+        return "The public can read this as soon as you save it. Do not name anyone."
+    return "The public can read this once the website names this draft. Do not name anyone."
 
 
 def ask_who_took_part(form: forms.BaseForm, event: participation.Event) -> None:
@@ -67,11 +72,7 @@ class EngagementForm(RepeatCheckForm, ActionModelForm):
         max_value=MAX_NUMBER_REACHED,
         help_text="How many people took part, if you counted them. The public sees 1 to 4 as “Fewer than 5”.",
     )
-    summary = forms.CharField(
-        required=False,
-        widget=textarea(3),
-        help_text=f"What you heard. It joins the comments to answer. {PUBLIC_TEXT}",
-    )
+    summary = forms.CharField(required=False, widget=textarea(3))
 
     class Meta(ActionModelForm.Meta):
         model = Engagement
@@ -80,6 +81,8 @@ class EngagementForm(RepeatCheckForm, ActionModelForm):
         help_texts = {"held_on": "For a survey, the closing date."}
 
     def configure(self, about: Engagement) -> None:
+        when_public = say_when_public(about.edition)
+        self.fields["summary"].help_text = f"What you heard. It joins the comments to answer. {when_public}"
         set_queryset(self, "group", StakeholderGroup.objects.filter(Q(is_active=True) | Q(pk=about.group_id)))
         if not about.pk:
             self.initial["group"] = self.request.GET.get("group")

@@ -7,6 +7,7 @@ from django.urls import reverse
 from wagtail.models import Page
 
 from governance.approvals import selectors as approval_selectors
+from governance.coproduction.selectors import public_editions
 from governance.core.ledger import visibility
 from governance.documents import amendments
 from governance.documents import exports as edition_export
@@ -106,6 +107,7 @@ def edition(request: HttpRequest, pk: int, tab: str = "overview") -> HttpRespons
         facts=facts,
         leads=get_leads(edition),
         has_public_page=visibility.public_documents().contains(edition.document),
+        is_publicly_known=public_editions().contains(edition),
         route=list_steps(facts),
         step=get_next_step(facts, tasks),
         tasks=tasks,

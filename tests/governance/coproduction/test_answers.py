@@ -313,3 +313,10 @@ def test_an_answer_can_be_redacted_and_erased(cast, edition, review, answer, mon
     assert subject_access.search_by_name("Quill") == []
     assert list_comments(edition) == []
     assert integrity.verify().problems == ()
+
+
+def test_the_header_says_that_a_consultation_has_made_the_draft_known(cast, edition, consultation):
+    page = officers.signed_in(cast.lead).get(reverse("governance_admin:edition-people", args=[edition.pk]))
+
+    assert "answers are public" in page.text
+    assert "No public page yet" not in page.text

@@ -10,6 +10,7 @@ from governance.approvals.actions import default_route, submit
 from governance.approvals.workshops import actions as workshop_actions
 from governance.approvals.workshops.admin.forms import CompleteWorkshopForm
 from governance.coproduction import actions, selectors
+from governance.coproduction.admin.forms import say_when_public
 from governance.coproduction.consultations.actions import circulations, consultations
 from governance.exceptions import ActionError
 from governance.meetings.exports.formatting import tabulate_engagements
@@ -53,9 +54,24 @@ def test_the_workshop_form_records_groups_without_inventing_a_number(cast, clien
     assert "<dd>Families; Health</dd>" in page.text
     table = tabulate_engagements(selectors.get_record(edition).engagements)
     assert table.rows[0] == ("11 March 2025", "Families", "Workshop", "Not counted")
+    submit.submit_edition(edition=edition, route=route, engagement_reason="No time.", by=cast.lead)
     public = client.get(reverse("you-said-we-did")).text
     assert "Not counted" in public
     assert "Total:" not in public
+
+
+def test_a_workshop_publishes_nothing_while_the_document_has_no_public_page(cast, client, edition, route, complete):
+    complete(groups=find_groups("Families"))
+    lead = officers.signed_in(cast.lead)
+
+    assert "No public page yet" in lead.get(reverse("governance_admin:edition-people", args=[edition.pk])).text
+    assert edition.title not in client.get(reverse("you-said-we-did")).text
+    assert "as soon as you save" not in say_when_public(edition)
+
+    submit.submit_edition(edition=edition, route=route, engagement_reason="No time.", by=cast.lead)
+
+    assert edition.title in client.get(reverse("you-said-we-did")).text
+    assert "as soon as you save" in say_when_public(edition)
 
 
 def test_the_record_follows_a_corrected_or_cancelled_workshop(cast, edition, complete, engage):
