@@ -36,6 +36,7 @@ class CmsConfig(AppConfig):
         from signpost.caching import table_versions
         from signpost.database import sqlite_lookups
         from signpost.forms.checks import check_edit_forms
+        from signpost.pages import publishing
 
         checks.register(check_page_types, checks.Tags.models)
         checks.register(check_edit_forms, checks.Tags.urls)
@@ -53,6 +54,7 @@ class CmsConfig(AppConfig):
         kept_files.register()
         plan_listings.register()
         promoted_results.register()
+        publishing.register()
         report_approval.register()
         site_details.register()
         topics.register()

@@ -139,7 +139,7 @@ MIDDLEWARE = [
     "allauth.account.middleware.AccountMiddleware",
     "simple_history.middleware.HistoryRequestMiddleware",
     "cms.redirects.middleware.RedirectMiddleware",
-    "signpost.reserved_urls.ReservedUrlErrorMiddleware",
+    "signpost.pages.publishing.PageRefusedMiddleware",
     "cms.middleware.demo_marker.DemoMarkerMiddleware",
     "cms.middleware.storage_errors.StorageErrorMiddleware",
 ]

@@ -9,13 +9,10 @@ import re
 from collections.abc import Collection
 from typing import Any
 
-from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.db.models import Model
 from django.db.models.signals import pre_save
-from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import redirect
-from django.utils.deprecation import MiddlewareMixin
+from django.http import Http404, HttpRequest
 from wagtail import hooks
 from wagtail.contrib.redirects.models import Redirect
 from wagtail.log_actions import LogActionRegistry
@@ -23,6 +20,7 @@ from wagtail.models import Page, Revision, Site
 
 from signpost.forms.pages import PageForm
 from signpost.internals.redirect_paths import add_old_path_validator
+from signpost.pages.publishing import PageRefusedError
 
 logger = logging.getLogger(__name__)
 
@@ -46,7 +44,7 @@ RESERVED_SEGMENTS = frozenset(
 PAGE_MOVED_ACTION = "signpost.move_from_reserved_url"
 
 
-class ReservedUrlError(ValidationError):
+class ReservedUrlError(PageRefusedError):
     """A page was about to be saved at a reserved URL."""
 
     def __init__(self, path: str) -> None:
@@ -81,10 +79,10 @@ class OrdinaryPageMixin:
     base_form_class = ReservedUrlPageForm
 
     def publish(self: Page, revision: Revision, *args: Any, **kwargs: Any) -> None:
-        """Cancel a scheduled revision with a reserved URL. Raising would stop every later page from going live."""
+        """Cancel a scheduled revision that is refused. Raising would stop every later page from going live."""
         try:
             Page.publish(self, revision, *args, **kwargs)
-        except ReservedUrlError as error:
+        except PageRefusedError as error:
             if kwargs.get("log_action") != "wagtail.publish.scheduled":
                 raise
             self.revisions.update(approved_go_live_at=None)
@@ -92,16 +90,6 @@ class OrdinaryPageMixin:
 
     def get_sitemap_urls(self: Page, request: HttpRequest | None = None) -> list[dict[str, Any]]:
         return [] if _reserved_path(self.url_path) else Page.get_sitemap_urls(self, request)
-
-
-class ReservedUrlErrorMiddleware(MiddlewareMixin):
-    """Show the error in admin views that save a page without its edit form, such as copy, move and bulk actions."""
-
-    def process_exception(self, request: HttpRequest, exception: Exception) -> HttpResponse | None:
-        if not isinstance(exception, ReservedUrlError):
-            return None
-        messages.error(request, exception.messages[0])
-        return redirect(request.get_full_path())
 
 
 def _register_log_action(actions: LogActionRegistry) -> None:

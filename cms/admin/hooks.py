@@ -6,7 +6,7 @@ from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 from wagtail import hooks
 
-from cms.admin import dashboard, home_tasks, index_pages, menu, page_approval, workflow_reports
+from cms.admin import bulk_publish, dashboard, home_tasks, index_pages, menu, page_approval, workflow_reports
 from signpost import features
 
 features.admin_urls.add(
@@ -29,6 +29,8 @@ hooks.register("construct_homepage_summary_items", dashboard.remove_site_summary
 
 features.add_viewsets(page_approval.OrdinaryPageViewSet())
 features.add_tasks(home_tasks.get_tasks)
+# After Wagtail's own, which it replaces.
+hooks.register("register_bulk_action", bulk_publish.PublishBulkAction, order=1)
 hooks.register("before_edit_page", page_approval.show_review_screen)
 # First, because a hook that redirects skips those after it.
 hooks.register("after_create_page", page_approval.warn_if_no_approver, order=-1)

@@ -4,7 +4,7 @@ from datetime import datetime
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import render
+from django.shortcuts import redirect, render
 from django.utils import timezone
 from wagtail.admin import messages
 from wagtail.admin.views.pages.workflow import WorkflowActionView
@@ -14,6 +14,7 @@ from cms.models.approval import NO_APPROVER, PageApprovalTask
 from signpost.dates import format_date_time
 from signpost.pages.approval import is_approval_required
 from signpost.pages.comparison import compare_pages
+from signpost.pages.publishing import PageRefusedError
 from signpost.pages.viewsets import BasePageViewSet
 from signpost.screens.action_view import build_breadcrumbs
 
@@ -60,7 +61,11 @@ class _ReviewActionView(WorkflowActionView):
         if self.form_class:
             for error in self.form_class(request.POST).errors.get("comment", ()):
                 messages.error(request, f"Your comment was not saved. {error}")
-        response: HttpResponse = super().post(request, *args, **kwargs)
+        try:
+            response: HttpResponse = super().post(request, *args, **kwargs)
+        except PageRefusedError as refusal:
+            messages.error(request, refusal.messages[0])
+            return redirect("wagtailadmin_pages:edit", self.object.pk)
         if isinstance(self.task, PageApprovalTask) and self.task_state.status == self.task_state.STATUS_APPROVED:
             messages.success(request, _describe_approval(self.task_state.revision.as_object()))
         return response

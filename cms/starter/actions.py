@@ -21,6 +21,7 @@ from localoffer.imports.term_mapping import Terms
 from localoffer.models import AgePage
 from search.indexing import outbox
 from signpost.blocks.links import store_page_references
+from signpost.pages.publishing import validate_publish
 from signpost.transactions import batch_transaction
 
 
@@ -98,8 +99,6 @@ def publish(starter: StarterPage, *, revision_id: str, by: Any) -> None:
     _check_unchanged(starter, revision_id, by)
     if not starter.page.has_unpublished_changes:
         return
-    if needs_answers(starter):
-        raise ValidationError("This page is an outline. Enter its local details before you publish it.", code="outline")
     publish_or_submit(starter.page.specific, by)
 
 
@@ -110,8 +109,11 @@ def _check_unchanged(starter: StarterPage, revision_id: str, by: Any) -> None:
 
 
 def publish_or_submit(page: Page, by: Any) -> None:
+    draft = page.get_latest_revision_as_object()
+    if errors := validate_publish(draft):
+        raise errors[0]
     # Wagtail lets an editor save a draft with required fields left empty.
-    page.get_latest_revision_as_object().full_clean()
+    draft.full_clean()
     if not permissions.needs_approval(page):
         page.latest_revision.publish(user=by)
     elif state := page.current_workflow_state:

@@ -6,9 +6,11 @@ from wagtail import hooks
 from cms import site
 from cms.starter import home_tasks, outlines, permissions, views
 from signpost import features
+from signpost.pages import publishing
 
 site.settings_menu.add(views.TITLE, "starter:index", icon="doc-full", shown_if=permissions.can_manage)
 hooks.register("find_unfinished_outlines", outlines.find_unfinished_outlines)
+hooks.register(publishing.VALIDATE_HOOK, outlines.validate_outline)
 # Before other urgent tasks, because one of these can be a safety correction.
 features.add_tasks(home_tasks.get_tasks, order=-2)
 # Last, because its redirect skips any hook after it.

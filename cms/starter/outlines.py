@@ -3,6 +3,7 @@
 from functools import cache
 
 import yaml
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 from wagtail.models import Page
 
@@ -11,6 +12,7 @@ from cms.starter import files
 from cms.starter.local_details.answers import get_answer, get_questions, read_prompts
 from cms.starter.selectors import StarterPage
 from localoffer.coverage.selectors import Outline
+from localoffer.models import GuidePage
 
 
 @cache
@@ -24,6 +26,17 @@ def needs_answers(starter: StarterPage) -> bool:
     if starter.file.key not in read_outline_keys():
         return False
     return _has_unanswered_prompt(starter.page.get_latest_revision_as_object(), starter.record)
+
+
+def validate_outline(page: Page) -> list[ValidationError]:
+    """Refuse an outline with an unanswered prompt. One that is already live can still be corrected."""
+    if not isinstance(page, GuidePage):
+        return []
+    record = StarterRecord.objects.filter(page=page.pk, page__live=False, key__in=read_outline_keys()).first()
+    if record is None or not _has_unanswered_prompt(page, record):
+        return []
+    message = f"“{page.title}” is an outline. Enter its local details before you publish it."
+    return [ValidationError(message, code="outline")]
 
 
 def find_unfinished_outlines() -> list[Outline]:
