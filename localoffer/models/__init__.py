@@ -42,6 +42,7 @@ from localoffer.models.providers import (
     RowState,
     SignInLink,
     Trust,
+    VenueQuestion,
 )
 from localoffer.models.reports import (
     AnnualReport,
@@ -221,6 +222,7 @@ __all__ = [
     "TopicIndexPage",
     "TopicPage",
     "Trust",
+    "VenueQuestion",
     "Vocabulary",
     "Way",
     "WebLink",

@@ -10,6 +10,7 @@ from django.utils import timezone
 from wagtail.images import get_image_model_string
 
 from localoffer.models.base import History, Tracked
+from localoffer.models.locations import Location
 from localoffer.models.organisations import Organization
 from localoffer.models.services.choices import Kind, Status
 from localoffer.models.services.listing import Service
@@ -341,3 +342,31 @@ class PatchRow(models.Model):
 
     def __str__(self) -> str:
         return self.label
+
+
+class VenueQuestionQuerySet(models.QuerySet["VenueQuestion"]):
+    def open(self) -> "VenueQuestionQuerySet":
+        """Making the venue confidential, on any screen, answers every question about it."""
+        return self.filter(answered_at=None, venue__mask_exact_address=False)
+
+
+class VenueQuestion(models.Model):
+    """Asks a moderator whether a shared venue should be confidential, after a provider hid it on their own listing."""
+
+    patch = models.ForeignKey(Patch, on_delete=models.CASCADE, related_name="venue_questions")
+    venue = models.ForeignKey(Location, on_delete=models.CASCADE, related_name="+")
+    answered_at = models.DateTimeField(null=True)
+    answered_by = models.IntegerField(null=True)
+
+    objects = VenueQuestionQuerySet.as_manager()
+
+    class Meta:
+        ordering = ["pk"]
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return str(self.venue)
+
+    def other_listings(self) -> models.QuerySet[Service]:
+        listings = Service.objects.filter(places__location=self.venue_id, merged_into=None)
+        return listings.select_related("organization").order_by("name").distinct()

@@ -49,6 +49,7 @@ EXCUSED = {
         "plan_admin:add-item",
         "plan_admin:remove-item",
         "claims:accept",
+        "changes:shared_venue",
         "system-status",
         "site_import:index",
         "onboarding:add-person",

@@ -19,21 +19,31 @@ def hide_confidential_addresses(
 ) -> set[UUID]:
     """Hide the addresses of `service` that are confidential in the source's venues, `source_places`.
 
-    `service` must be loaded with its parts. As with a provider's edit, a hall shared with another organisation stays
-    public for that organisation. Returns the IDs of the listings to reindex.
+    `service` must be loaded with its parts. A venue is hidden for the whole organisation, but a hall shared with another
+    organisation stays public for the other listings. Returns the IDs of the listings to reindex.
     """
     places = [at for at in clusters.parts(service, "places") if at.location.location_type != LocationType.VIRTUAL]
     secret = _match_confidential([at.location for at in places], source_places)
-    hidden = {}
+    is_changed = False
     for at in places:
+        if at.location.mask_exact_address:
+            continue
         if at.location in secret or _moved_from_secret(at, source_places):
-            key = f"place-{at.pk}"
-            value = editable_fields.read(service, key)
-            if value and not value["secret"]:
-                hidden[key] = value | {"secret": True}
-    editable_fields.save_values(service, hidden, by=by, reason=reason)
+            _hide(service, at, by=by, reason=reason)
+            is_changed = True
     at_them = Service.objects.filter(places__location__in=[at.location_id for at in places])
-    return set(at_them.values_list("pk", flat=True)) if hidden else set()
+    return set(at_them.values_list("pk", flat=True)) if is_changed else set()
+
+
+def _hide(service: Service, at: ServiceAtLocation, *, by: Any, reason: str) -> None:
+    at_venue = Service.objects.filter(places__location=at.location_id)
+    if service.organization_id and not at_venue.exclude(organization=service.organization_id).exists():
+        at.location.mask_exact_address = True
+        at.location.save_as(by, reason)
+        return
+    key = f"place-{at.pk}"
+    hidden = editable_fields.read(service, key) | {"secret": True}
+    editable_fields.save_values(service, {key: hidden}, by=by, reason=reason)
 
 
 def _match_confidential(locations: Collection[Location], source_places: Collection[PlaceRow]) -> list[Location]:

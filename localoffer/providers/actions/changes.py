@@ -21,6 +21,7 @@ from localoffer.listings.provenance import BY_PROVIDER
 from localoffer.models import (
     ChangeRule,
     CheckedBy,
+    Location,
     OfferSettings,
     Patch,
     PatchRow,
@@ -31,6 +32,7 @@ from localoffer.models import (
     Way,
 )
 from localoffer.providers import editable_fields, emails
+from localoffer.providers.actions.shared_venues import ask_about_venue
 from localoffer.providers.actions.trust import is_trusted
 from localoffer.providers.editable_fields import DeletedRowError, Value
 from localoffer.reviews.actions.confirm import Confirmer, confirm, confirm_own_access
@@ -46,7 +48,7 @@ class DraftRow:
 
     `moved` means that the live value has changed since the provider saw it, and `at_once` that the change would be
     published without review. `hides` means that it makes an address confidential, which is always applied
-    immediately.
+    immediately. `shared_venue` is then the venue that other listings will go on showing, if there is one.
     """
 
     row: PatchRow
@@ -56,6 +58,7 @@ class DraftRow:
     moved: bool
     at_once: bool
     hides: bool
+    shared_venue: Location | None
 
     @property
     def pieces(self) -> list[Piece]:
@@ -170,6 +173,9 @@ def _send(patch: Patch, service: Service) -> None:
     patch.closed_at = None if waiting else patch.sent_at
     patch.harm = min(editable_fields.get_field(line.row.key).harm for line in lines)
     patch.save()
+    for line in lines:
+        if line.shared_venue:
+            ask_about_venue(patch=patch, venue=line.shared_venue)
     if waiting:
         _notify_staff(patch)
 
@@ -291,8 +297,11 @@ def _compare_row(row: PatchRow, service: Service, rules: _Rules) -> DraftRow:
     live = editable_fields.read(service, row.key)
     moved = not editable_fields.values_equal(live, row.based_on)
     old, new, now = (editable_fields.format_value(row.key, value) for value in (row.based_on, row.proposed, live))
-    hides = editable_fields.get_field(row.key).with_address_masked(live, row.proposed) is not None
-    return DraftRow(row, old, new, now, moved, at_once=not moved and rules.at_once(row), hides=hides)
+    field = editable_fields.get_field(row.key)
+    hides = field.with_address_masked(live, row.proposed) is not None
+    shared_venue = field.find_shared_venue(service, row.key) if hides else None
+    at_once = not moved and rules.at_once(row)
+    return DraftRow(row, old, new, now, moved, at_once=at_once, hides=hides, shared_venue=shared_venue)
 
 
 def get_superseding_value(row: PatchRow, service: Service) -> str | None:

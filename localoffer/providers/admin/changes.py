@@ -23,6 +23,7 @@ from localoffer.providers import editable_fields
 from localoffer.providers.actions import changes
 from localoffer.providers.admin.links import url_for_listing
 from localoffer.providers.admin.queue import QUEUE_TITLE, QueueFilterSet, QueueView
+from localoffer.providers.admin.shared_venues import VenueQuestionView
 from localoffer.providers.editable_fields import Change
 from localoffer.providers.forms.change import FieldForm
 from localoffer.providers.preview import preview_page
@@ -282,6 +283,7 @@ class ChangeViewSet(WorkListViewSet):
             path("<int:pk>/", self.construct_view(ChangeView), name="detail"),
             path("<int:pk>/preview/", self.construct_view(ChangePreviewView), name="preview"),
             path("<int:pk>/mark-checked/", self.construct_view(MarkCheckedView), name="seen"),
+            path("shared-venues/<int:pk>/", VenueQuestionView.as_view(), name="shared_venue"),
         ]
 
 

@@ -90,6 +90,10 @@ class Field:
         """
         return None
 
+    def find_shared_venue(self, service: Service, key: str) -> Location | None:
+        """Return the venue that the key names, if another listing uses it too."""
+        return None
+
     def is_withdrawn(self, proposed: Value) -> bool:
         """Return whether the change withdraws consent to publish, which needs no review."""
         return False

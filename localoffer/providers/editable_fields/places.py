@@ -54,13 +54,12 @@ class VenuesField(RelatedField):
     def deserialize(self, part: ServiceAtLocation, value: dict[str, Any]) -> None:
         location = part.location
         same_postcode = format_postcode(location.postal_code) == value["postcode"]
-        only_hides = self.with_address_masked(self.serialize(part), value) == value
-        if not location._state.adding and not (same_postcode and _is_unshared(part, of_its_organization=only_hides)):
+        if not location._state.adding and (not same_postcode or _is_shared(part)):
             part.moved_from = location.pk.hex
-            original = location if same_postcode else None
+            original = location
             location = Location(organization=part.service.organization, location_type=location.location_type)
-            if original:
-                _copy_venue_details(location, original)
+            if same_postcode:
+                _copy_venue_details(location, original, is_confidential=value["secret"])
         location.name = value["name"]
         location.address_1 = value["street"]
         location.city = value["town"]
@@ -82,6 +81,10 @@ class VenuesField(RelatedField):
         if live and proposed and proposed["secret"] and not live["secret"]:
             return live | {"secret": True}
         return None
+
+    def find_shared_venue(self, service: Service, key: str) -> Location | None:
+        at = self._find_row(service, key)
+        return at.location if at and _is_shared(at) else None
 
     def save(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
         if value is None:
@@ -148,25 +151,34 @@ class VenuesField(RelatedField):
         return f"{label} (for letters only)" if is_postal else label
 
 
-def _copy_venue_details(place: Location, old: Location) -> None:
-    """Copy the coordinates, directions and accessibility details from `old` to `place`."""
-    for name in ("latitude", "longitude", "description"):
+def _copy_venue_details(place: Location, old: Location, *, is_confidential: bool) -> None:
+    """Copy the coordinates, directions and accessibility details from `old` to `place`.
+
+    A confidential copy of a public venue gets only the accessibility answers. Their notes, links and dates are public,
+    and could be matched with the original's.
+    """
+    for name in (
+        "latitude",
+        "longitude",
+        "description",
+        "attention",
+        "external_identifier",
+        "external_identifier_type",
+    ):
         setattr(place, name, getattr(old, name))
-    copied = ("point", "answer", "description", "details", "url", "checked_on")
+    facts = clusters.parts(old, "accessibility")
+    copied = ["point", "answer"]
+    if is_confidential and not old.mask_exact_address:
+        facts = [fact for fact in facts if fact.point_id]
+    else:
+        copied += ["description", "details", "url", "checked_on"]
     clusters.parts(place, "accessibility")[:] = [
-        AccessFact(location=place, **{name: getattr(fact, name) for name in copied})
-        for fact in clusters.parts(old, "accessibility")
+        AccessFact(location=place, **{name: getattr(fact, name) for name in copied}) for fact in facts
     ]
 
 
-def _is_unshared(venue: ServiceAtLocation, *, of_its_organization: bool) -> bool:
-    """Return whether no other listing uses the venue. `of_its_organization` ignores the same organisation's
-    listings.
-    """
-    others = Service.objects.filter(places__location=venue.location_id).exclude(pk=venue.service_id)
-    if of_its_organization and venue.service.organization_id:
-        others = others.exclude(organization=venue.service.organization_id)
-    return not others.exists()
+def _is_shared(venue: ServiceAtLocation) -> bool:
+    return Service.objects.filter(places__location=venue.location_id).exclude(pk=venue.service_id).exists()
 
 
 class AccessibilityField(Field):

@@ -42,6 +42,7 @@ from localoffer.models import (
     ServiceAtLocation,
     SignInLink,
     Status,
+    VenueQuestion,
     Way,
 )
 from localoffer.providers import auth, editable_fields, quick_updates
@@ -841,17 +842,14 @@ def test_confidential_address_is_masked_without_review(
 ) -> None:
     at = swimming.places.get()
     venue_key, street = f"place-{at.pk}", at.location.address_1
-    same_house = Service.objects.create(name="Mothers' group", organization=swimming.organization, status="active")
-    ServiceAtLocation.objects.create(service=same_house, location=at.location)
-    assert street in text(page(client, same_house.get_absolute_url()).main)
 
     submit_form_page(signed_in, swimming, "where", **{f"{venue_key}-secret": "on"})
     assert "need approval" not in text(page(signed_in, url_for("provider-check", swimming.slug)).main)
     send(signed_in, url_for("provider-check", swimming.slug))
 
-    for listing in (swimming, same_house):
-        assert street not in text(page(client, listing.get_absolute_url()).main)
+    assert street not in text(page(client, swimming.get_absolute_url()).main)
     assert not get_pending_rows(swimming)
+    assert not VenueQuestion.objects.exists()
 
 
 def test_postal_address_is_labelled_and_keeps_its_type(
