@@ -146,7 +146,8 @@ def public_editions() -> QuerySet[Edition]:
         | Q(passages__isnull=False)
         | Q(workshops__state__in=(Workshop.State.PLANNED, Workshop.State.COMPLETED))
     )
-    has_public_page = Q(document__in=visibility.public_documents())
+    # As a subquery, it would be too deep for older SQLite.
+    has_public_page = Q(document__in=list(visibility.public_documents().values_list("pk", flat=True)))
     is_consulted_on = Q(pk__in=Consultation.objects.public().values("edition"))
     known = Edition.objects.filter((has_begun & has_public_page) | is_consulted_on).values("pk")
     return Edition.objects.filter(pk__in=known).exclude(passages__submissions__access__in=CLOSED)
