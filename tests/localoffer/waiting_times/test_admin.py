@@ -8,7 +8,7 @@ from django.urls import reverse
 from localoffer.listings.provenance import get_manually_edited_fields
 from localoffer.models import Kind, Organization, Service
 from tests.accounts import signed_in
-from tests.localoffer.support.editors import dashboard_links, form_of
+from tests.localoffer.support.editors import dashboard_links, form_of, read_form
 
 URL = "/admin/service/waiting-times/"
 TODAY = date(2026, 11, 10)
@@ -76,12 +76,15 @@ def test_an_update_is_an_edit_that_imports_must_respect(editor, assessment):
     assert "waiting_weeks" in get_manually_edited_fields(Service, "id", [assessment.pk])[assessment.pk]
 
 
-def test_an_untouched_field_keeps_a_change_made_since_the_screen_was_opened(editor, assessment):
+def test_a_wait_that_changed_after_the_screen_was_opened_is_shown_before_saving(editor, assessment):
     opened = form_of(editor, URL)
     Service.objects.update(waiting_weeks=90)
 
-    submit(editor, assessment, opened, waiting_meanwhile="Ask the school.")
+    refused = submit(editor, assessment, opened, waiting_meanwhile="Ask the school.")
 
+    assert "“Wait in weeks” changed after you opened the page" in refused.text
+    assert assessment.waiting_meanwhile != "Ask the school."
+    submit(editor, assessment, read_form(refused))
     assert (assessment.waiting_weeks, assessment.waiting_meanwhile) == (90, "Ask the school.")
 
 
