@@ -19,6 +19,7 @@ class GovernanceConfig(AppConfig):
         from governance.decisions import signal_handlers as chair_links
         from governance.evidence.signal_handlers import copy_citations, copy_evidence
         from governance.meetings.packs.signal_handlers import update_packs
+        from governance.meetings.paper_sources import signal_handlers as paper_sources
         from governance.plan.actions.strategy import copy_links
         from governance.plan.rounds import signal_handlers as owner_links
         from governance.privacy.redaction.read_guard import refuse_unredacted_read
@@ -36,6 +37,7 @@ class GovernanceConfig(AppConfig):
         edition_copied.connect(copy_evidence)
         priority_copied.connect(copy_links)
         post_save.connect(update_packs, sender="governance.LedgerEntry")
+        paper_sources.connect()
         post_migrate.connect(_install_triggers, sender=self)
         # These need a deleted account's person, so they come before it is unlinked.
         chair_links.connect()

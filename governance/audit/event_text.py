@@ -181,6 +181,7 @@ _MEETINGS = {
     "paper.published": "published {what} ({meeting})",
     "paper.removed": "removed paper {number} before publication ({meeting})",
     "paper.taken_down": "took down paper {number} ({meeting})",
+    "paper.kept_public": "kept paper {number} public after a source was made private ({meeting})",
     "paper.restored": "restored paper {number} ({meeting})",
     "paper.opened": "made {what} public ({meeting})",
     "paper.closed": "marked paper {number} as exempt ({meeting})",

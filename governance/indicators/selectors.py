@@ -176,4 +176,5 @@ def _make_point(reading: Reading, indicator: Indicator, public: bool) -> Point:
         kind=reading.kind,
         is_private=reading.is_private,
         label=reading.label,
+        reading_id=reading.pk,
     )

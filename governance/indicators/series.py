@@ -1,7 +1,7 @@
 """An indicator's readings for the council, its region, England and similar councils, ready for a table or chart."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from statistics import linear_regression
 
@@ -31,6 +31,8 @@ class Point:
     is_private: bool = False
     # See `Reading.label`.
     label: str = ""
+    # None for a figure that was calculated or frozen.
+    reading_id: int | None = field(default=None, compare=False)
 
     @property
     def marked_text(self) -> str:

@@ -63,6 +63,7 @@ from governance.models.files import KeptFile
 from governance.models.ledger import LedgerEntry, LedgerPayload
 from governance.models.meetings import AgendaItem, Apology, Attendance, Interest, Meeting, Minutes, Paper
 from governance.models.packs import PackLayout
+from governance.models.paper_sources import PaperSource
 from governance.models.snapshots import Pin, PinAuthor, PinnedFile, TextCorrection
 from governance.models.submissions import CLOSED, OPEN_STATES, Access, Appendix, Basis, CoverNote, Submission
 from governance.models.withholding import RetentionRule, Withholding

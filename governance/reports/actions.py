@@ -24,7 +24,7 @@ from governance.rules import attendance
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 from signpost.exports.letterhead import get_letterhead
-from signpost.exports.outline import Outline
+from signpost.exports.outline import Outline, Sources
 
 # The narrative that each kind of report must have, with the error for leaving it out.
 REQUIRED: dict[str, dict[str, str]] = {
@@ -153,7 +153,8 @@ def attach_outline(*, outline: Outline, title: str = "", **options: Any) -> Pape
     """Render a report and pass it to `attach_report`, with `options`."""
     extension, data = render_paper(outline)
     title = title or f"{outline.title}: {outline.subtitle}"[:255]
-    return attach_report(title=title, name=f"{outline.file_name}.{extension}", data=data, **options)
+    name = f"{outline.file_name}.{extension}"
+    return attach_report(title=title, name=name, data=data, sources=outline.sources, **options)
 
 
 def attach_report(
@@ -162,6 +163,7 @@ def attach_report(
     title: str,
     name: str,
     data: bytes,
+    sources: Sources,
     by: Person,
     report: BoardReport | None = None,
     as_at: date | None = None,
@@ -185,6 +187,8 @@ def attach_report(
         paper = paper_actions.attach_paper(
             agenda_item=agenda_item, title=title, file=file, is_background=is_background, by=by
         )
+        for kind, pk in sorted(sources):
+            paper.sources.create(**{f"{kind}_id": pk})
         if annex_file:
             _attach_annex(annex_file, paper, by)
         return paper

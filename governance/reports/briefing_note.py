@@ -23,7 +23,10 @@ def build(report: BoardReport, as_at: date) -> Outline:
         scope = get_scope(report, as_at)
         paragraphs = apply_edits(report, _generate(report, scope))
         standing = STALE if any(paragraph.is_stale for paragraph in paragraphs) else ""
-        return Outline("Briefing note", report.title, tuple(_parts(report, paragraphs, scope)), standing)
+        printed = [paragraph for paragraph in paragraphs if not paragraph.is_left_out]
+        sources = frozenset(source for paragraph in printed for source in paragraph.sources)
+        parts = tuple(_parts(report, paragraphs, scope))
+        return Outline("Briefing note", report.title, parts, standing, sources=sources)
 
 
 def list_paragraphs(report: BoardReport, as_at: date) -> list[GeneratedParagraph]:

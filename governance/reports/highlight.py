@@ -3,10 +3,12 @@
 from collections.abc import Iterator, Sequence
 from datetime import date
 
+from governance.indicators.series import Series
 from governance.models import BoardReport, PlanYear, ReportingRound
 from governance.plan import measures
 from governance.plan import selectors as plan_selectors
 from governance.plan.progress import STATUS_LABELS, PriorityProgress
+from governance.plan.scorecard import Scorecard
 from governance.privacy.hiding.reader import as_the_public, redacted
 from governance.reports import annex, attention, plan_sections, scorecard, sections, selectors, status_changes
 from governance.reports.round_status import RoundStatus, is_concern
@@ -23,10 +25,16 @@ def build(report: BoardReport, as_at: date) -> Outline:
     with as_the_public():
         report = redacted(report)
         scope = get_scope(report, as_at)
-        content = _with_plan(report, scope) if scope.versions else _without_plan(report, scope)
-        parts = (*_details(report, scope), *content, *_chosen_charts(report, scope))
+        figures = scope.load_scorecard()
+        charted = _load_chosen_series(report, scope)
+        build_content = _with_plan if scope.versions else _without_plan
+        parts = [*_details(report, scope), *build_content(report, scope, figures)]
+        if charted:
+            parts += [Heading("Charts"), *sections.charts(charted)]
+        # Each of the plan's measures has a row in the scorecard.
+        sources = scorecard.list_sources(figures) | sections.list_chart_sources(charted)
         is_open = scope.round and not scope.round.closed_on
-        return Outline("Highlight report", report.title, parts, STILL_OPEN if is_open else "")
+        return Outline("Highlight report", report.title, tuple(parts), STILL_OPEN if is_open else "", sources=sources)
 
 
 def _details(report: BoardReport, scope: Scope) -> Iterator[Part]:
@@ -50,8 +58,7 @@ def _narrative(report: BoardReport, as_at: date) -> Iterator[Part]:
         yield from (Heading(heading), *narrative[heading])
 
 
-def _without_plan(report: BoardReport, scope: Scope) -> Iterator[Part]:
-    figures = scope.load_scorecard()
+def _without_plan(report: BoardReport, scope: Scope, figures: Scorecard) -> Iterator[Part]:
     yield Heading(attention.HEADING)
     yield Paragraph(sections.NO_PLAN)
     yield from scorecard.describe_overspends(figures)
@@ -59,7 +66,7 @@ def _without_plan(report: BoardReport, scope: Scope) -> Iterator[Part]:
     yield from scorecard.build_section(scorecard.exclude_overspends(figures))
 
 
-def _with_plan(report: BoardReport, scope: Scope) -> Iterator[Part]:
+def _with_plan(report: BoardReport, scope: Scope, figures: Scorecard) -> Iterator[Part]:
     year = scope.versions[-1]
     current = scope.round
     as_at = scope.as_at
@@ -74,7 +81,6 @@ def _with_plan(report: BoardReport, scope: Scope) -> Iterator[Part]:
     plan = latest if has_rounds else status_changes.get_coverage(report, as_at).restrict(latest)
     status = RoundStatus(plan, current, previous)
     ordered = measures.in_order(by_priority)
-    figures = scope.load_scorecard()
 
     yield from attention.build_section(status.actions, ordered, figures, status.build_table)
     yield from _narrative(report, as_at)
@@ -116,13 +122,11 @@ def _measures(report: BoardReport, by_priority: measures.ByPriority, current: Re
         yield from parts
 
 
-def _chosen_charts(report: BoardReport, scope: Scope) -> Iterator[Part]:
+def _load_chosen_series(report: BoardReport, scope: Scope) -> list[Series]:
     """A report on a round charts its choices with the measures, because the round froze only those."""
     if scope.round or not report.indicator_ids:
-        return
-    if all_series := selectors.chart_series(report, None, scope.as_at):
-        yield Heading("Charts")
-        yield from sections.charts(all_series)
+        return []
+    return selectors.chart_series(report, None, scope.as_at)
 
 
 def _amendments(

@@ -19,9 +19,10 @@ TITLE = "Responses received since the agenda was published"
 def attach_responses(*, meeting: Meeting, agenda_item: AgendaItem, by: Person) -> Paper:
     """Attach the paper to one of the meeting's items. It is public once the papers are next published."""
     raise_if_errors(validate_attach(meeting=meeting, by=by))
-    extension, data = render_paper(build(meeting))
+    outline = build(meeting)
+    extension, data = render_paper(outline)
     name = f"{earlier_business.RESPONSES_FILE_NAME}{timezone.localdate()}.{extension}"
-    return attach_report(agenda_item=agenda_item, title=TITLE, name=name, data=data, by=by)
+    return attach_report(agenda_item=agenda_item, title=TITLE, name=name, data=data, sources=outline.sources, by=by)
 
 
 def validate_attach(*, meeting: Meeting, by: Person) -> list[str]:
@@ -38,6 +39,8 @@ def build(meeting: Meeting) -> Outline:
         Heading("Responses to earlier questions and recommendations"),
         Paragraph(f"This was the position on {format_date(today)}."),
     ]
-    for item in selectors.build_items(earlier_business.find_new_responses(meeting), public=True):
+    items = selectors.build_items(earlier_business.find_new_responses(meeting), public=True)
+    for item in items:
         parts += agenda.describe_scrutiny_item(item, today, timezone.localdate(meeting.starts_at))
-    return Outline(TITLE, formatting.format_meeting(meeting), tuple(parts))
+    sources = frozenset(("agenda_item", item.action.agenda_item_id) for item in items if item.action.agenda_item_id)
+    return Outline(TITLE, formatting.format_meeting(meeting), tuple(parts), sources=sources)

@@ -8,7 +8,7 @@ from django.template.defaultfilters import pluralize
 from django.utils.text import capfirst
 
 from governance.plan import measures
-from governance.plan.scorecard import get_scorecard
+from governance.plan.scorecard import Scorecard, get_scorecard
 from governance.plan.selectors import priorities_with_progress
 from governance.privacy.hiding.reader import as_the_public
 from governance.reports import outturn, pack_contents, scorecard, sections, selectors
@@ -22,8 +22,11 @@ OTHER_TARGETS = "Each of the other plans is judged against its own targets, so i
 
 def build_front_page(contents: Contents) -> Outline:
     """Return the front page without its list of items, which the pack adds as links. Call it `as_the_public()`."""
-    parts = (*_introduce(contents), *_describe_position(contents), *_describe_ledger(contents))
-    return Outline("Inspection pack", f"As at {format_date(contents.as_at)}", parts)
+    figures = get_scorecard(contents.as_at)
+    parts = (*_introduce(contents), *_describe_position(contents, figures), *_describe_ledger(contents))
+    return Outline(
+        "Inspection pack", f"As at {format_date(contents.as_at)}", parts, sources=scorecard.list_sources(figures)
+    )
 
 
 def build_summary(as_at: date) -> Outline:
@@ -65,9 +68,8 @@ def _describe_gap(item: Item, year_before: date) -> str:
     return item.problem
 
 
-def _describe_position(contents: Contents) -> Iterator[Part]:
+def _describe_position(contents: Contents, figures: Scorecard) -> Iterator[Part]:
     as_at = contents.as_at
-    figures = get_scorecard(as_at)
     if figures.groups and len(contents.plans) > 1:
         yield from scorecard.build_section(figures, heading=f"Scorecard, with the targets of “{figures.plan}”")
         yield Paragraph(OTHER_TARGETS)

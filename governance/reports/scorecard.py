@@ -5,7 +5,8 @@ from dataclasses import replace
 
 from governance.indicators.values import NO_FIGURE
 from governance.plan.scorecard import Row, Scorecard
-from signpost.exports.outline import Heading, Paragraph, Part, Table
+from governance.reports.sections import list_figure_sources
+from signpost.exports.outline import Heading, Paragraph, Part, Sources, Table
 
 COLUMNS = ("Indicator", "Latest", "Change", "Target", "Similar councils", "England")
 
@@ -16,6 +17,22 @@ def build_section(scorecard: Scorecard, heading: str = "Scorecard") -> Iterator[
         yield from (Paragraph(line.sentence) for line in scorecard.budgets)
         yield Paragraph(describe(scorecard))
         yield from build_tables(scorecard)
+
+
+def list_sources(scorecard: Scorecard) -> Sources:
+    return list_row_sources(scorecard) | list_budget_sources(scorecard)
+
+
+def list_row_sources(scorecard: Scorecard) -> Sources:
+    rows = scorecard.rows
+    return list_figure_sources([row.indicator.pk for row in rows], [row.estimate for row in rows])
+
+
+def list_budget_sources(scorecard: Scorecard) -> Sources:
+    lines = scorecard.budgets
+    spending = [line.indicator.pk for line in lines]
+    budgets = [line.indicator.compare_with_id for line in lines]
+    return list_figure_sources([*spending, *budgets], [line.spending_point for line in lines])
 
 
 def describe(scorecard: Scorecard) -> str:

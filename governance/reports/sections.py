@@ -12,16 +12,27 @@ from django.utils.text import get_text_list
 from governance.approvals.prior_approvals import selectors as prior_approvals
 from governance.core.ledger import corrections
 from governance.indicators.charts import render_chart
-from governance.indicators.series import Series
+from governance.indicators.series import Point, Series
 from governance.lib import action_statuses
 from governance.lib.counts import describe_counts
-from governance.models import BoardReport, Decision, Document, Edition, Indicator, Outturn, Passage, PlanYear, Priority
+from governance.models import (
+    BoardReport,
+    Decision,
+    Document,
+    Edition,
+    Indicator,
+    Outturn,
+    Passage,
+    PlanYear,
+    Priority,
+    Reading,
+)
 from governance.plan import lateness
 from governance.plan.measures import ByPriority, describe_status
 from governance.plan.progress import NO_UPDATE, STATUS_LABELS, ActionProgress, PriorityProgress
 from governance.reports import selectors
 from signpost.dates import format_date
-from signpost.exports.outline import Bullets, Image, Paragraph, Part, Table, map_text, parse_text
+from signpost.exports.outline import Bullets, Image, Paragraph, Part, Sources, Table, map_text, parse_text
 from signpost.exports.rich_text import ColouredText, linkify
 
 NO_PLAN = "No approved action plan applied on this date."
@@ -180,6 +191,22 @@ def source_note(indicator: Indicator) -> str:
     if indicator.is_invented:
         return "Invented example data."
     return f"Source: {indicator.source.rstrip('.')}." if indicator.source else ""
+
+
+def list_figure_sources(indicator_ids: Iterable[int | None], points: Iterable[Point | None] = ()) -> Sources:
+    """Return the indicators, and the forecasts among the points. No other reading can be made private."""
+    sources = {("indicator", pk) for pk in indicator_ids if pk}
+    for point in points:
+        if point and point.reading_id and point.kind == Reading.Kind.FORECAST:
+            sources.add(("forecast", point.reading_id))
+    return frozenset(sources)
+
+
+def list_chart_sources(all_series: Sequence[Series]) -> Sources:
+    charted = [series.indicator.pk for series in all_series]
+    compared = [series.indicator.compare_with_id for series in all_series if series.comparison]
+    estimates = [point for series in all_series for line in series.lines for point in line.estimates]
+    return list_figure_sources([*charted, *compared], estimates)
 
 
 def charts(all_series: Iterable[Series]) -> Iterator[Image]:

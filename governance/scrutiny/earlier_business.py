@@ -9,7 +9,7 @@ from datetime import datetime
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
 
-from governance.meetings import work_programme
+from governance.meetings import papers, work_programme
 from governance.models import Meeting, MeetingAction, Paper
 from governance.scrutiny import selectors
 from governance.states import CALLED_OFF
@@ -47,7 +47,7 @@ def find_new_responses(meeting: Meeting) -> QuerySet[MeetingAction]:
         is_removed=False,
         file__name__startswith=RESPONSES_FILE_NAME,
         file__kept_at__gte=OuterRef("history_date"),
-    )
+    ).exclude(pk__in=[paper.pk for paper in papers.list_taken_down(meeting)])
     was_issued = Q(history_date__lte=meeting.papers_published_at) | Exists(later_papers)
     issued = MeetingAction.history.filter(was_issued, answered_on__isnull=False)
     return _find_earlier(meeting).filter(answered_on__isnull=False).exclude(pk__in=issued.values("id"))

@@ -84,6 +84,8 @@ class CommentExtract:
 
 # Published annual reports store each part's `kind` and field names, so do not rename them.
 Part: TypeAlias = Heading | Paragraph | Bullets | Image | Table | PinnedText | CommentExtract
+# The kind and ID of each record that a document draws on.
+Sources: TypeAlias = frozenset[tuple[str, int]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -101,6 +103,8 @@ class Outline:
     language: str = "en-GB"
     # Stored in a Word file's properties, to recognise the file if it comes back.
     identifier: str = ""
+    # What it draws on that could later be made private. They are recorded if it becomes an agenda paper.
+    sources: Sources = frozenset()
 
     @property
     def full_title(self) -> str:
@@ -138,7 +142,7 @@ def map_text(node: Any, transform: Callable[[str], str]) -> Any:
             return transform(node)
         case tuple():
             return tuple(map_text(child, transform) for child in node)
-        case int() | bytes():
+        case int() | bytes() | frozenset():
             return node
     return replace(node, **{field.name: map_text(getattr(node, field.name), transform) for field in fields(node)})
 

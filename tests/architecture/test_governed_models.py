@@ -98,7 +98,11 @@ def test_ledgered_models_have_history_and_no_many_to_many():
 # Wagtail workflow tasks, which are recreated from the governance data when missing.
 UNPROTECTED = {"BoardStageTask"}
 # The page counts of agenda packs, whose papers are in the ledger.
-UNPROTECTED |= {"PackLayout", "PendingErasure", "ErasedFile"}
+UNPROTECTED |= {"PackLayout"}
+# Each lasts only until its erasure, which is in the ledger, is finished.
+UNPROTECTED |= {"PendingErasure", "ErasedFile"}
+# Links from a generated paper to its sources: a clerk's choice is recorded against the paper.
+UNPROTECTED |= {"PaperSource"}
 # Notes that an email was sent.
 UNPROTECTED |= {"ConfirmationRequest"}
 # Bulk data: each import or edit is recorded in the ledger against the indicator.

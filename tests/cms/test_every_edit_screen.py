@@ -57,6 +57,7 @@ EXCUSED = {
         "imports:read",
         "governance_admin:terms-new",
         "governance_admin:handover",
+        "governance_admin:papers-to-review",
         "add-meeting-news",
         "erase-name",
         "saved_views:*",

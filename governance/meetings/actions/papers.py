@@ -19,6 +19,7 @@ from governance.meetings.actions import takedowns
 from governance.meetings.actions.base import run_elsewhere_error, validate_item_recorder
 from governance.meetings.draft_papers.emails import notify_leads_of_agenda
 from governance.meetings.draft_papers.selectors import current_appendices
+from governance.meetings.paper_sources.selectors import validate_sources
 from governance.models import (
     CLOSED,
     Access,
@@ -265,6 +266,8 @@ def _copy_paper(paper: Paper, onto: AgendaItem, by: Person) -> Paper:
         by=by,
     )
     redaction_actions.copy_redactions(came_from=paper, onto=attached, by=by)
+    for source in paper.sources.values("agenda_item_id", "draft_id", "indicator_id", "forecast_id"):
+        attached.sources.create(**source)
     return attached
 
 
@@ -346,6 +349,8 @@ def validate_publication(*, meeting: Meeting, by: Person, short_notice_reason: s
         )
     for paper in papers.current_papers(meeting):
         errors += papers.validate_integrity(paper)
+        if paper.published_at is None and not exempt_information.is_private_paper(paper):
+            errors += validate_sources(paper)
     for item in meeting.agenda.filter(access__in=CLOSED).order_by("number"):
         errors += exempt_information.validate_private_item(item)
     errors += implications.validate_meeting_implications(meeting)

@@ -12,6 +12,7 @@ from governance.core.ledger.serializers import subject_of
 from governance.core.permissions import validate_clerk, validate_document_lead
 from governance.documents import publishing
 from governance.exceptions import ActionError, raise_if_errors, validate_reason
+from governance.meetings.paper_sources.selectors import validate_sources
 from governance.models import (
     CLOSED,
     Access,
@@ -318,6 +319,8 @@ def _private_submissions(edition: Edition) -> QuerySet[Submission]:
 def _open_item(item: AgendaItem, *, reason: str, by: Person) -> None:
     has_own_ground = Q(file__appendices__access__in=CLOSED) | Q(is_exempt_annex=True)
     for paper in item.papers.filter(access=item.access).exclude(has_own_ground).order_by("pk"):
+        if paper.published_at:
+            raise_if_errors(validate_sources(paper))
         paper.access = Access.OPEN
         chain.save_with_entry(paper, action="paper.opened", by=by, why=reason)
     item.access = Access.OPEN

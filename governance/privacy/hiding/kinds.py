@@ -625,6 +625,8 @@ _WITHOUT_ENTRIES = (
     # Each lasts only until an erasure is finished.
     Kind("PendingErasure", _FREE),
     Kind("ErasedFile", _FREE, never_public={"path": "for the worker"}),
+    # Links only. A clerk's choice is recorded against the paper.
+    Kind("PaperSource", _FREE),
     # Page counts only.
     Kind("PackLayout", _FREE, never_public={"volume": "a code"}),
     # A Wagtail workflow task, recreated whenever it is missing.

@@ -1,6 +1,7 @@
 """Paragraphs on the needs assessment, the self-evaluation and the document that the note is about."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from datetime import date
 
 from django.contrib.humanize.templatetags.humanize import apnumber
@@ -15,6 +16,7 @@ from governance.reports import sections, selectors
 from governance.reports.note import involvement, stage
 from governance.reports.note.paragraphs import GeneratedParagraph
 from governance.states import EditionState
+from signpost.exports.outline import Sources
 
 Kind = Document.Kind
 NOUNS: dict[str, str] = {
@@ -78,7 +80,8 @@ def review(report: BoardReport, as_at: date) -> Iterator[GeneratedParagraph]:
         if report.document_id:
             yield from _summary(overview, drafts, as_at)
         for draft in sorted(drafts, key=lambda edition: edition.pk):
-            yield from _draft(draft, workshops.get(draft), noun, as_at)
+            for paragraph in _draft(draft, workshops.get(draft), noun, as_at):
+                yield replace(paragraph, sources=_as_sources([draft]))
         if report.document_id and not drafts and _has_unannounced_draft(document, as_at):
             text = f"A new {noun} is being drafted. It has not yet been to a workshop or a board."
             yield GeneratedParagraph(f"review-drafting-{document.pk}", "Where the draft is", text)
@@ -104,16 +107,22 @@ def _summary(overview: DocumentOverview, drafts: Sequence[Edition], as_at: date)
     """Quote the newest public summary: a draft's, the current edition's or else the document's own."""
     document = overview.document
     noun = get_noun(document)
+    of_draft = f"The draft {noun}"
     summaries = {
-        f"The draft {noun}": _find_draft_summary(drafts, as_at),
+        of_draft: _find_draft_summary(drafts, as_at),
         f"The current {noun}": get_summary(overview.text) if overview.text else "",
         f"The {noun}": document.summary,
     }
     for subject, summary in summaries.items():
         if summary.strip():
             text = f"{subject} is summarised as follows: “{sections.sentences(summary)}”"
-            yield GeneratedParagraph(f"review-summary-{document.pk}", "Summary", text)
+            sources = _as_sources(drafts if subject == of_draft else [])
+            yield GeneratedParagraph(f"review-summary-{document.pk}", "Summary", text, sources=sources)
             return
+
+
+def _as_sources(drafts: Sequence[Edition]) -> Sources:
+    return frozenset(("draft", draft.pk) for draft in drafts)
 
 
 def _find_draft_summary(drafts: Sequence[Edition], as_at: date) -> str:

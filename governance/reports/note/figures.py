@@ -21,26 +21,36 @@ def local(all_series: Sequence[Series]) -> Iterator[GeneratedParagraph]:
 def budgets(current: Scorecard) -> Iterator[GeneratedParagraph]:
     if current.budgets:
         text = "\n".join(line.sentence for line in current.budgets)
-        yield GeneratedParagraph("local-budgets", "Budget and spending", text)
+        yield GeneratedParagraph(
+            "local-budgets", "Budget and spending", text, sources=scorecard.list_budget_sources(current)
+        )
 
 
 def tabulate_scorecard(current: Scorecard) -> Iterator[GeneratedParagraph]:
     if tables := scorecard.build_tables(current):
         text = f"Scorecard: {scorecard.describe(current)}"
-        yield GeneratedParagraph("appendix-scorecard", "Appendix: scorecard", text, exhibits=tables)
+        yield GeneratedParagraph(
+            "appendix-scorecard",
+            "Appendix: scorecard",
+            text,
+            exhibits=tables,
+            sources=scorecard.list_row_sources(current),
+        )
 
 
 def charts(all_series: Sequence[Series]) -> Iterator[GeneratedParagraph]:
     if all_series:
-        yield GeneratedParagraph("appendix-charts", "Appendix: charts", exhibits=tuple(sections.charts(all_series)))
+        images = tuple(sections.charts(all_series))
+        sources = sections.list_chart_sources(all_series)
+        yield GeneratedParagraph("appendix-charts", "Appendix: charts", exhibits=images, sources=sources)
 
 
 def _figures(section: str, lead: str, all_series: Sequence[Series]) -> Iterator[GeneratedParagraph]:
     if trends := list(filter(None, map(_trend, all_series))):
         links = sections.links_to(*(series.indicator for series in all_series))
-        yield GeneratedParagraph(
-            f"{section}-figures", f"{section.title()} figures", sections.bulleted(lead, trends), links
-        )
+        text = sections.bulleted(lead, trends)
+        sources = sections.list_figure_sources(series.indicator.pk for series in all_series)
+        yield GeneratedParagraph(f"{section}-figures", f"{section.title()} figures", text, links, sources=sources)
 
 
 def _trend(series: Series) -> str:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 
 from governance.models import BoardReport, ReportParagraph
 from governance.reports import sections
-from signpost.exports.outline import Image, Part, Table
+from signpost.exports.outline import Image, Part, Sources, Table
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,6 +22,7 @@ class GeneratedParagraph:
     # Tables and charts that follow the text, and are left out with it.
     exhibits: tuple[Table | Image, ...] = ()
     edit: ReportParagraph | None = None
+    sources: Sources = frozenset()
 
     @property
     def section(self) -> str:

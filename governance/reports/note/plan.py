@@ -134,7 +134,10 @@ def describe_outturn(year: PlanYear, as_at: date) -> Iterator[GeneratedParagraph
     elif results.by_outcome.keys() & {Outcome.CARRIED, Outcome.UNFINISHED}:
         yield GeneratedParagraph("local-late", "Actions that are still late", "None of its actions is still late.")
     if tables := tuple(outturn.build_tables(results)):
-        yield GeneratedParagraph("appendix-outturn", "Appendix: outturn of the last plan", exhibits=tables)
+        sources = sections.list_figure_sources(progress.indicator.pk for progress in results.measures)
+        yield GeneratedParagraph(
+            "appendix-outturn", "Appendix: outturn of the last plan", exhibits=tables, sources=sources
+        )
 
 
 def _describe_late_actions(year: PlanYear, as_at: date) -> Iterator[str]:

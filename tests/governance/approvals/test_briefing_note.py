@@ -7,9 +7,10 @@ from django.utils import timezone
 
 from governance.approvals import selectors
 from governance.approvals.workshops import actions as workshop_actions
+from governance.exceptions import ActionError
 from governance.lib.counts import describe_counts
-from governance.meetings.actions import agenda, schedule
-from governance.models import BoardReport
+from governance.meetings.actions import agenda, papers, private_session, schedule
+from governance.models import Access, BoardReport
 from governance.privacy.redaction import report_files
 from governance.privacy.redaction.actions import withhold
 from governance.reports import actions, briefing_note, formats
@@ -17,6 +18,7 @@ from governance.states import Outcome
 from signpost.dates import format_date
 from signpost.exports.letterhead import Letterhead
 from signpost.exports.outline import as_text
+from tests.errors import raises_code
 from tests.governance.approvals.support import HELD_ON, WORKSHOP_DETAILS
 from tests.governance.support import approval_rounds
 
@@ -124,12 +126,33 @@ def test_a_drafts_summary_is_quoted_once_it_is_public(cast, draft):
     assert "The draft strategy is summarised as follows: “Help comes sooner.”" in read(cast, draft)
 
 
+def test_a_note_is_not_published_once_its_draft_is_private(cast, draft):
+    complete(cast, draft)
+    submission = approval_rounds.submit(cast, draft)
+    meeting = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=30), by=cast.clerk)
+    item = agenda.list_item(meeting=meeting, title="Update", by=cast.clerk)
+    actions.attach_outline(outline=build(cast, draft), agenda_item=item, by=cast.clerk)
+
+    private_session.make_item_private(
+        agenda_item=agenda.list_item(meeting=meeting, submission=submission, by=cast.clerk),
+        access=Access.NOT_FOR_PUBLICATION,
+        public_title="A draft",
+        closed_reason="It is commercially sensitive.",
+        by=cast.clerk,
+    )
+
+    with raises_code(ActionError, "source_private"):
+        papers.publish_papers(meeting=meeting, by=cast.clerk)
+
+
 def test_redacting_a_workshop_withholds_the_note_that_quotes_it(cast, draft, monitoring):
     workshop = complete(cast, draft, shared_priorities="Find a school place for Sam Jones\nPlan services together")
     meeting = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=30), by=cast.clerk)
     item = agenda.list_item(meeting=meeting, title="Update", by=cast.clerk)
     data = formats.render(build(cast, draft), Letterhead(""), "docx")
-    paper = actions.attach_report(agenda_item=item, title="Note", name="briefing-note-1.docx", data=data, by=cast.clerk)
+    paper = actions.attach_report(
+        agenda_item=item, sources=frozenset(), title="Note", name="briefing-note-1.docx", data=data, by=cast.clerk
+    )
 
     withhold(subject=workshop, part="shared_priorities", ground="personal", by=monitoring)
 

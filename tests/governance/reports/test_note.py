@@ -144,7 +144,7 @@ def test_wording_must_be_checked_once_its_facts_change(send_board, upcoming_item
     add_priority()
 
     with raises_code(ActionError, "stale_wording"):
-        actions.attach_report(report=note, **paper)
+        actions.attach_report(report=note, sources=frozenset(), **paper)
     page = client.get(url)
     assert "has two priorities" in officers.words(page)
     assert client.post(url, get_shown_values(page.context["form"])).context["form"].has_error("use", "required")
@@ -179,7 +179,12 @@ def test_an_attached_note_is_withheld_for_text_that_it_prints_differently(
     paragraph = reword(note, "Read [the letter](https://example.org/a) from Jo Smith.")
     data = formats.render(briefing_note.build(note, note.as_at), Letterhead(""), "docx")
     paper = actions.attach_report(
-        agenda_item=upcoming_item, title="Note", name="briefing-note-1.docx", data=data, by=send_board.clerk
+        agenda_item=upcoming_item,
+        title="Note",
+        name="briefing-note-1.docx",
+        data=data,
+        sources=frozenset(),
+        by=send_board.clerk,
     )
     subject, part = (paragraph, "text") if source == "link" else (Priority.objects.last(), "origin")
 

@@ -6,7 +6,7 @@ import pytest
 from django.utils import timezone
 
 from governance.exceptions import ActionError
-from governance.meetings.actions import action_items, papers, private_session, schedule, status
+from governance.meetings.actions import action_items, papers, private_session, schedule, status, takedowns
 from governance.meetings.actions.agenda import list_item
 from governance.meetings.exports.agenda import agenda
 from governance.meetings.minutes.exports.minutes import minutes
@@ -189,6 +189,42 @@ def test_redacting_a_response_withholds_the_paper_that_gave_it(committee, item, 
     withhold(subject=recommendation, ground=Withholding.Ground.PERSONAL, by=officer)
 
     assert report_files.is_withheld(paper.file)
+
+
+def add_supplement(committee, recommendation):
+    meeting = papers.publish_papers(meeting=plan_meeting(committee), by=committee.clerk)
+    respond(recommendation, committee)
+    return new_responses.attach_responses(meeting=meeting, agenda_item=meeting.agenda.first(), by=committee.clerk)
+
+
+def make_exempt(item, committee):
+    ground = {"access": Access.EXEMPT, "exempt_paragraph": 1, "closed_reason": "It names a child."}
+    private_session.make_item_private(agenda_item=item, public_title="A case", by=committee.clerk, **ground)
+
+
+def test_a_supplement_is_not_published_once_its_source_item_is_exempt(committee, item, recommendation):
+    paper = add_supplement(committee, recommendation)
+    make_exempt(item, committee)
+
+    with raises_code(ActionError, "source_private"):
+        papers.publish_papers(meeting=paper.meeting, by=committee.clerk)
+
+
+def test_making_an_item_exempt_asks_the_clerk_about_its_public_supplement(committee, item, recommendation):
+    paper = add_supplement(committee, recommendation)
+    papers.publish_papers(meeting=paper.meeting, by=committee.clerk)
+    make_exempt(item, committee)
+
+    assert "Review papers" in [task.action for task in get_tasks(committee.clerk)]
+    assert paper.sources.get().flagged_on
+
+
+def test_responses_can_be_issued_again_after_their_supplement_is_taken_down(committee, recommendation):
+    paper = add_supplement(committee, recommendation)
+    meeting = papers.publish_papers(meeting=paper.meeting, by=committee.clerk)
+    takedowns.take_down_paper(paper=paper, reason="One response is exempt.", by=committee.clerk)
+
+    assert new_responses.validate_attach(meeting=meeting, by=committee.clerk) == []
 
 
 def list_jobs(meeting):

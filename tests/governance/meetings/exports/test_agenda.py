@@ -96,7 +96,14 @@ def test_the_lead_officer_hears_once_about_each_report(send_board, meeting, subm
     draft = list_item(meeting=meeting, submission=submission, by=clerk)
     progress = list_item(meeting=meeting, title="Progress", by=clerk)
     publish()
-    attach_report(agenda_item=progress, title="Note", name="briefing-note-2026-06-11.pdf", data=files.pdf(), by=clerk)
+    attach_report(
+        agenda_item=progress,
+        sources=frozenset(),
+        title="Note",
+        name="briefing-note-2026-06-11.pdf",
+        data=files.pdf(),
+        by=clerk,
+    )
 
     first, second = publish()
 

@@ -149,7 +149,9 @@ def test_drafts_and_reports_wait_until_they_are_on_an_agenda(cast, board, chair)
     assert "Spring progress" in waiting
 
     item = agenda.list_item(meeting=board.meeting, submission=submission, by=cast.clerk)
-    reports.attach_report(agenda_item=item, title="Report", name="a.txt", data=b"a", by=cast.clerk, report=report)
+    reports.attach_report(
+        agenda_item=item, sources=frozenset(), title="Report", name="a.txt", data=b"a", by=cast.clerk, report=report
+    )
 
     assert "Not on the agenda" not in read(chair, board.meeting)["To decide"]
 

@@ -113,7 +113,15 @@ def test_a_report_prevents_it_unless_its_paper_is_removed_before_publication(cas
     item = agenda.list_item(meeting=meeting, title="Progress", by=cast.clerk)
 
     def attach():
-        return attach_report(agenda_item=item, title="Report", name="a.txt", data=b"Text", report=report, by=cast.clerk)
+        return attach_report(
+            agenda_item=item,
+            sources=frozenset(),
+            title="Report",
+            name="a.txt",
+            data=b"Text",
+            report=report,
+            by=cast.clerk,
+        )
 
     paper = attach()
     with raises_code(ActionError, "report_on_agenda"):

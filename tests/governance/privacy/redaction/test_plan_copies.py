@@ -113,7 +113,9 @@ def publish_papers(cast, report, submission):
     for extension in {"docx", formats.paper_extension()}:
         data = formats.render(outline, letterhead.get_letterhead(None), extension)
         name = f"{outline.file_name}.{extension}"
-        report_actions.attach_report(agenda_item=item, title=outline.subtitle, name=name, data=data, by=cast.clerk)
+        report_actions.attach_report(
+            agenda_item=item, sources=frozenset(), title=outline.subtitle, name=name, data=data, by=cast.clerk
+        )
     papers.publish_papers(meeting=meeting, by=cast.clerk)
     for file in (*(paper.file for paper in item.papers.all()), *PinnedFile.objects.all()):
         files[file.sha256] = storage.path(file.sha256).read_bytes()
