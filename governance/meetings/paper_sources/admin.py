@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from django import forms
+from django.template.defaultfilters import pluralize
 from django.urls import reverse
 from django.utils.html import format_html
 
@@ -97,10 +98,11 @@ class ReviewView(GovernanceActionView):
 def get_tasks(officer: Officer) -> Iterator[Task]:
     if not officer.clerked:
         return
-    url = reverse("governance_admin:papers-to-review")
-    for paper, sources in selectors.find_papers_to_review().items():
-        if paper.meeting.body in officer.clerked:
-            day = min(source.flagged_on or officer.on for source in sources)
-            title = "Review a public paper with a private source"
-            context = f"Paper {paper.number}, {paper.meeting}"
-            yield Task(day, title, "Review papers", paper.meeting, url, context, group=Group.URGENT)
+    to_review = selectors.find_papers_to_review()
+    own = [paper for paper in to_review if paper.meeting.body in officer.clerked]
+    if own:
+        day = min(source.flagged_on or officer.on for paper in own for source in to_review[paper])
+        title = "Review public papers with private sources"
+        context = f"The public can still read {len(own)} paper{pluralize(own)}"
+        url = reverse("governance_admin:papers-to-review")
+        yield Task(day, title, "Review papers", own[0].meeting, url, context, group=Group.URGENT)

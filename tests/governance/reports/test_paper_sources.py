@@ -78,11 +78,13 @@ def publish(board, paper):
 
 def can_download(client, paper):
     url = reverse("governance:paper-file", args=[paper.meeting_id, paper.number, paper.file.name])
-    return client.head(url).status_code == 200
+    response = client.get(url)
+    response.getvalue()  # reading a file closes it
+    return response.status_code == 200
 
 
 def open_review(client):
-    """Return each paper's answers: the one that takes it down, and the one that keeps it."""
+    """Return each paper's answers, latest meeting first: the one that takes it down, and the one that keeps it."""
     page = BeautifulSoup(client.get(reverse("governance_admin:papers-to-review")).content, "html.parser")
     return [{radio["name"]: radio["value"]} for radio in page.select("input[type=radio][name^=paper_]")]
 
@@ -160,9 +162,9 @@ def test_the_clerk_takes_one_paper_down_and_keeps_another(send_board, upcoming_i
     second = publish(send_board, attach(send_board, add_item(send_board), "note"))
     make_private(indicator)
     assert can_download(client, first)
-    assert count_tasks(send_board.clerk) == 2
+    assert count_tasks(send_board.clerk) == 1
 
-    take_down_first, _, _, keep_second = open_review(clerk)
+    _, keep_second, take_down_first, _ = open_review(clerk)
     send_review(clerk, take_down_first | keep_second | {"reason": "It has a private figure."})
 
     assert not can_download(client, first)
