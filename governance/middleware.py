@@ -1,10 +1,11 @@
-"""Middleware that applies redaction to every request.
+"""Middleware that applies redaction to every request, and hides the private figures that it may not read.
 
 Redaction is applied here so that it also covers views added later: admin requests read with the officer's rights, and
 all others read as the public.
 """
 
 from collections.abc import Callable
+from functools import partial
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
@@ -14,6 +15,8 @@ from wagtail.admin.auth import permission_denied
 from wagtail.documents import get_document_model
 from wagtail.images import get_image_model
 
+from governance.plan.private_figures import find_officers_indicators, find_visitors_indicators
+from governance.privacy.hiding.figures import FigureReader, read_figures_as
 from governance.privacy.hiding.reader import as_officer, as_the_public
 from governance.privacy.redaction import permissions as redaction_permissions
 from governance.privacy.redaction.permissions import OfficerRedactor
@@ -30,7 +33,9 @@ class OfficerReadingMiddleware:
     def __call__(self, request: HttpRequest) -> HttpResponseBase:
         if not request.path_info.startswith(reverse("wagtailadmin_home")):
             return self.get_response(request)
-        with as_officer(OfficerRedactor(request.user)):
+        redactor = OfficerRedactor(request.user)
+        figures = FigureReader(partial(find_officers_indicators, redactor))
+        with as_officer(redactor), read_figures_as(figures):
             return self.get_response(request)
 
     def process_view(
@@ -75,7 +80,8 @@ class PublicReadingMiddleware:
     def __call__(self, request: HttpRequest) -> HttpResponseBase:
         if request.path_info.startswith(reverse("wagtailadmin_home")):
             return self.get_response(request)
-        with as_the_public():
+        figures = FigureReader(partial(find_visitors_indicators, request))
+        with as_the_public(), read_figures_as(figures):
             response = self.get_response(request)
         response.headers.setdefault("Cache-Control", CACHE_CONTROL)
         return response

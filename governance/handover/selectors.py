@@ -12,6 +12,7 @@ from governance.bodies.access import match_not_ended
 from governance.bodies.actions import base
 from governance.core import permissions
 from governance.decisions.selectors import open_conditions
+from governance.indicators.permissions import validate_editor
 from governance.meetings.actions import action_items
 from governance.models import Appointment, Condition, Edition, MeetingAction, Membership, Person, PlanAction, Post, Risk
 from governance.plan import selectors as plans
@@ -105,6 +106,7 @@ def _list_delivery_work(person: Person, by: Person) -> Iterator[Responsibility]:
     if actions := _list_plan_actions(person):
         yield Responsibility("plan-actions", "Plan actions", actions, errors, [action.title for action in actions])
     if indicators := list(person.indicators.all()):
+        errors = validate_editor(*indicators, by=by)
         yield Responsibility(
             "indicators", "Indicators", indicators, errors, [str(indicator) for indicator in indicators]
         )

@@ -15,7 +15,6 @@ from django.utils import timezone
 
 from governance.core.ledger import chain
 from governance.core.ledger.actors import Actor
-from governance.core.permissions import validate_partnership_officer
 from governance.exceptions import ActionError, raise_if_errors
 from governance.indicators import forecasts
 from governance.indicators.areas import NO_COUNCIL, Area, get_council, list_codes
@@ -23,9 +22,11 @@ from governance.indicators.defaults import DEFAULT_INDICATORS
 from governance.indicators.imports.dfe import MAX_ERRORS, Extract
 from governance.indicators.imports.release import Release
 from governance.indicators.periods import START_MONTHS, Period, list_periods
+from governance.indicators.permissions import validate_editor, validate_reporter
 from governance.indicators.publication import list_revisions, set_import_dates, validate_release_date
 from governance.indicators.values import LOCAL_RELEASE, add_label, format_reading, is_small_count, validate_value
-from governance.models import Indicator, Person, Reading
+from governance.models import Indicator, Reading
+from governance.privacy.hiding.reader import unredacted
 from governance.privacy.redaction.actions import send_changed_signals
 from signpost.errors import ErrorDetail
 
@@ -74,7 +75,7 @@ class ImportResult:
 
 
 def validate_indicator(*, indicator: Indicator, by: Actor) -> list[str]:
-    errors = validate_partnership_officer(by)
+    errors = validate_editor(indicator, by=by)
     try:
         indicator.full_clean()
     except ValidationError as error:
@@ -93,7 +94,9 @@ def validate_unit(indicator: Indicator) -> list[str]:
     if other := Indicator.objects.filter(compare_with=indicator).exclude(unit=indicator.unit).first():
         message = f"“{other}” is compared with this indicator, so they must have the same unit."
         return [ErrorDetail(message, code="comparison_unit_mismatch")]
-    for value in indicator.readings.values_list("value", flat=True):
+    with unredacted():
+        stored = list(indicator.readings.values_list("value", flat=True))
+    for value in stored:
         if errors := validate_value(value, indicator.unit):
             message = f"This unit does not suit the existing readings. {errors[0]}"
             return [ErrorDetail(message, code="unit_conflicts_with_readings")]
@@ -161,11 +164,6 @@ def validate_new_period(*, indicator: Indicator, area: Area, period: Period) -> 
         message = f"{area.name} already has a reading for {period.label}. Edit that reading instead."
         return [ErrorDetail(message, code="duplicate_reading")]
     return []
-
-
-def validate_reporter(indicator: Indicator, by: Actor) -> list[str]:
-    """Check that `by` is the indicator's owner or a partnership officer."""
-    return [] if isinstance(by, Person) and by.pk == indicator.owner_id else validate_partnership_officer(by)
 
 
 def save_figure(
@@ -269,7 +267,7 @@ def correct_reading(*, reading: Reading, value: Decimal, by: Actor, kind: str = 
 
 def delete_reading(*, reading: Reading, by: Actor) -> None:
     with chain.write_transaction():
-        raise_if_errors(validate_partnership_officer(by))
+        raise_if_errors(validate_editor(reading.indicator, by=by))
         why = f"{reading}: {_describe(reading, reading.indicator)}"
         action = "indicator.forecast_deleted" if reading.is_private else "indicator.reading_deleted"
         reading.delete()
@@ -277,7 +275,7 @@ def delete_reading(*, reading: Reading, by: Actor) -> None:
 
 
 def validate_import(*, indicator: Indicator, extract: Extract, release: str, by: Actor) -> list[str]:
-    errors = validate_partnership_officer(by) if indicator.pk else validate_indicator(indicator=indicator, by=by)
+    errors = validate_editor(indicator, by=by) if indicator.pk else validate_indicator(indicator=indicator, by=by)
     if max(len(release), len(extract.column)) > 200:
         message = "The release and the column name must each be 200 characters or fewer."
         errors.append(ErrorDetail(message, code="too_long"))
@@ -336,7 +334,7 @@ def import_readings(
 
 
 def validate_release_importer(by: Actor) -> list[str]:
-    return validate_partnership_officer(by) or ([] if get_council() else [ErrorDetail(NO_COUNCIL, code="no_council")])
+    return validate_editor(by=by) or ([] if get_council() else [ErrorDetail(NO_COUNCIL, code="no_council")])
 
 
 def validate_release(*, release: Release, by: Actor, published_on: date | None) -> list[str]:

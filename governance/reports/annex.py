@@ -5,6 +5,7 @@ from datetime import date
 
 from governance.models import Access, AgendaItem, BoardReport, Body
 from governance.plan.scorecard import Scorecard
+from governance.privacy.hiding.figures import read_figures_as
 from governance.privacy.hiding.reader import as_the_public, redacted
 from governance.reports import scorecard
 from governance.reports.selectors import Scope, get_scope
@@ -85,7 +86,8 @@ def _describe_ground(body: Body, on: date) -> str:
 
 
 def _load_private_figures(body: Body, scope: Scope) -> Scorecard | None:
-    whole = scope.load_scorecard(for_board=body)
+    with read_figures_as(None):  # a report is the same for every reader
+        whole = scope.load_scorecard(for_board=body)
     groups = {}
     for question, rows in whole.groups.items():
         if private_rows := [row for row in rows if row.is_private]:

@@ -11,6 +11,7 @@ from governance.exceptions import raise_if_errors
 from governance.indicators import actions
 from governance.indicators.areas import NO_COUNCIL, get_council
 from governance.indicators.periods import PART_YEARS, Period, list_periods
+from governance.indicators.permissions import validate_reporter
 from governance.indicators.selectors import get_cycle
 from governance.models import Indicator, Reading
 from localoffer.models import SchoolImport
@@ -57,7 +58,7 @@ def propose_reading(school_import: SchoolImport) -> ProposedReading:
 def validate_reading(*, proposal: ProposedReading, by: Actor) -> list[str]:
     indicator = proposal.indicator
     council = get_council()
-    errors = actions.validate_reporter(indicator, by)
+    errors = validate_reporter(indicator, by)
     if not proposal.is_complete:
         message = (
             "The last import did not bring in all of the council’s schools. Ask an editor to import the full file."

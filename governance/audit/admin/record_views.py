@@ -60,7 +60,6 @@ def record(request: HttpRequest, kind: str, pk: int) -> HttpResponse:
         raise Http404
     if isinstance(row, FeedbackTheme) and row.is_private and not can_read_private(row.edition, request.user):
         raise Http404
-    has_closed_figures = redaction_permissions.redactor_for(request.user).has_closed_figures(subject_of(row))
     return render_admin(
         request,
         "governance/admin/audit/record.html",
@@ -68,7 +67,7 @@ def record(request: HttpRequest, kind: str, pk: int) -> HttpResponse:
         kind=row._meta.verbose_name,
         subject=subject_of(row),
         ground=visibility.grounds(subject_of(row)).get(subject_of(row)),
-        facts=[("Figures", "Private")] if has_closed_figures else _field_values(row),
+        facts=_field_values(row),
         public=_public_values(row),
         withheld=Withholding.objects.filter(subject=subject_of(row)),
         files=_file_links(row) if _offers_files(request, row) else [],

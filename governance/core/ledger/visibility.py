@@ -192,14 +192,14 @@ def _has_private_figure(entry: LedgerEntry) -> bool:
 
 @cache_until_changed
 def _get_private_indicators() -> frozenset[str]:
-    keys = Indicator.objects.filter(is_public=False).values_list("pk", flat=True)
+    keys = Indicator._base_manager.filter(is_public=False).values_list("pk", flat=True)
     return frozenset(f"indicator:{pk}" for pk in keys)
 
 
 @cache_until_changed
 def subjects_with_private_figures() -> frozenset[str]:
     """Return the private indicators and their measures, and the indicators whose history quotes a private forecast."""
-    measures = Measure.objects.filter(indicator__is_public=False).values_list("pk", flat=True)
+    measures = Measure._base_manager.filter(indicator__is_public=False).values_list("pk", flat=True)
     forecasts = LedgerEntry.objects.filter(action__in=_PRIVATE_FORECAST_ACTIONS)
     return _get_private_indicators().union(
         forecasts.values_list("subject", flat=True), (f"measure:{pk}" for pk in measures)

@@ -13,6 +13,7 @@ from django.utils.text import slugify
 from governance.indicators import actions, forecasts, values
 from governance.indicators.areas import Area, list_own_areas
 from governance.indicators.imports import dfe, release
+from governance.indicators.imports.actions import SavedFigure
 from governance.indicators.periods import Period, list_periods, parse_period
 from governance.models import Indicator, Reading
 from governance.ui.base_forms import ActionModelForm, BaseActionForm
@@ -218,6 +219,45 @@ class ReleaseForm(forms.Form):
         validators=[FileSizeValidator(limits.MAX_INDICATOR_UPLOAD_BYTES, release.RIGHT_FILE)],
     )
     published_on = _build_publication_date_field()
+
+
+class ReplaceForm(forms.Form):
+    """Ask about each uploaded figure that would end a private forecast, or replace a national statistic."""
+
+    def __init__(self, data: Any, *, figures: list[SavedFigure]) -> None:
+        super().__init__(data)
+        self.lines = {}
+        for figure in figures:
+            if figure.ends_private_forecast or figure.replaces_national_figure:
+                name = f"line_{figure.line}"
+                self.lines[name] = figure.line
+                self.fields[name] = _build_replace_field(figure)
+
+    def list_kept_lines(self) -> list[int]:
+        return [line for name, line in self.lines.items() if self.cleaned_data[name] == "keep"]
+
+
+def _build_replace_field(figure: SavedFigure) -> forms.ChoiceField:
+    assert figure.old is not None
+    indicator = figure.indicator
+    old = values.format_value(figure.old.value, indicator.unit, figure.old.symbol)
+    new = values.format_reading(figure.new, indicator.unit)
+    is_public = indicator.is_public and not figure.new.is_private
+    if figure.ends_private_forecast:
+        keep = f"Keep the private forecast of {old}"
+        help_text = "To update the forecast and keep it private, write “Forecast” in the file’s Type column."
+    else:
+        keep = f"Keep the Department for Education’s figure of {old}"
+        help_text = ""
+    if figure.new.kind == Reading.Kind.ACTUAL:
+        new = f"an actual of {new}"
+    return forms.ChoiceField(
+        label=f"{indicator}, {figure.period.label}",
+        choices=[("keep", keep), ("replace", f"Publish {new} instead" if is_public else f"Save {new} instead")],
+        widget=forms.RadioSelect,
+        help_text=help_text,
+        error_messages={"required": "Choose which figure to use."},
+    )
 
 
 class UploadForm(forms.Form):

@@ -1,27 +1,33 @@
 """Import figures: one Department for Education table, a whole release, or a table of local figures."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import asdict, dataclass
 from datetime import date
 from functools import cached_property
 from typing import IO, Any
 
 from django import forms
+from django.db.models import Max
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.core.permissions import validate_partnership_officer
+from governance.core.ledger import chain
+from governance.exceptions import ActionError
 from governance.indicators import actions, areas, defaults
-from governance.indicators.admin.forms import ImportForm, ReleaseForm, UploadForm
+from governance.indicators.admin.forms import ImportForm, ReleaseForm, ReplaceForm, UploadForm
 from governance.indicators.imports import dfe, release, table, units
 from governance.indicators.imports.actions import SavedFigure, import_figures
 from governance.indicators.imports.dfe import Extract
+from governance.indicators.permissions import validate_editor
 from governance.indicators.values import format_reading, format_value, is_small_count
 from governance.lib.csv_export import csv_response
 from governance.models import Indicator
 from governance.ui.base import read_only_view
 from governance.ui.import_view import GovernanceImportView
+from signpost.errors import ErrorDetail
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.import_view import ImportResult
@@ -29,9 +35,40 @@ from signpost.inputs.uploads import FileSizeValidator
 from signpost.screens.action_view import Crumb
 
 PREVIEW_ROWS = 12
+CHANGED = "Nothing was saved, because an indicator or figure changed after your preview. Check the preview again."
 
 
-class ReadingsImportView(GovernanceImportView):
+class IndicatorImportView(GovernanceImportView):
+    """An import whose preview lapses when any indicator or figure changes."""
+
+    def get(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
+        self.version = _get_latest_version()
+        return super().get(request, **kwargs)
+
+    def get_preview_key(self, options: forms.Form) -> str:
+        return f"{self.version} {super().get_preview_key(options)}"
+
+    def render(self, *args: Any, **context: Any) -> HttpResponse:
+        confirmed = self.request.POST.get("confirm")
+        if confirmed and "form" in context and not confirmed.startswith(f"{self.version} "):
+            self.warnings.insert(0, CHANGED)
+        return super().render(*args, **context)
+
+    @contextmanager
+    def lock_figures(self) -> Iterator[None]:
+        """Take the write lock, and refuse if a figure was saved while the file was being read."""
+        with chain.write_transaction():
+            if _get_latest_version() != self.version:
+                raise ActionError([ErrorDetail(CHANGED, code="figures_changed")])
+            yield
+
+
+def _get_latest_version() -> int:
+    """Each change to a reading also saves a version of its indicator."""
+    return Indicator.history.aggregate(latest=Max("history_id", default=0))["latest"]
+
+
+class ReadingsImportView(IndicatorImportView):
     """Upload a table, choose its column and filters, preview, then confirm."""
 
     page_title = "Import a DfE table"
@@ -49,7 +86,7 @@ class ReadingsImportView(GovernanceImportView):
         return self.viewset.get_crumbs(self.indicator)
 
     def validate(self) -> list[str]:
-        return validate_partnership_officer(self.by)
+        return validate_editor(self.indicator, by=self.by)
 
     def get_details(self, form: UploadForm) -> dict[str, Any]:
         return {"layout": asdict(form.layout)}
@@ -62,14 +99,15 @@ class ReadingsImportView(GovernanceImportView):
         doubt = units.describe_unit_doubt(extract, self.indicator)
         if doubt and not options.confirm_unit(self.indicator):
             raise UnreadableInputError(f"{doubt} Confirm or change the unit below.", code="unclear_unit")
-        self.counts = actions.import_readings(
-            indicator=self.indicator,
-            extract=extract,
-            release=options.cleaned_data["release"],
-            published_on=options.cleaned_data["published_on"],
-            dry_run=dry_run,
-            by=self.by,
-        )
+        with self.lock_figures():
+            self.counts = actions.import_readings(
+                indicator=self.indicator,
+                extract=extract,
+                release=options.cleaned_data["release"],
+                published_on=options.cleaned_data["published_on"],
+                dry_run=dry_run,
+                by=self.by,
+            )
         url = reverse("indicators_admin:detail", args=[self.indicator.pk])
         return ImportResult(f"Readings for all areas: {self.counts}", url, _list_preview_rows(extract, self.indicator))
 
@@ -94,7 +132,7 @@ class ReleasePreview:
     changes: actions.ImportResult
 
 
-class AllIndicatorsImportView(GovernanceImportView):
+class AllIndicatorsImportView(IndicatorImportView):
     """An import that is not for one indicator. It needs the council's area."""
 
     def get_crumbs(self) -> list[Crumb]:
@@ -119,7 +157,8 @@ class ReleaseImportView(AllIndicatorsImportView):
         found = release.read_release(file)
         day = self.details["published_on"]
         published_on = date.fromisoformat(day) if day else None
-        results = actions.import_release(release=found, published_on=published_on, dry_run=dry_run, by=self.by)
+        with self.lock_figures():
+            results = actions.import_release(release=found, published_on=published_on, dry_run=dry_run, by=self.by)
         rows = []
         problems = list(found.unread)
         for (indicator, extract), result in zip(found.extracts, results, strict=True):
@@ -178,9 +217,22 @@ class FiguresUploadView(AllIndicatorsImportView):
     form_class = FiguresForm
     confirm_label = "Save figures"
 
-    def run(self, file: IO[bytes], options: forms.Form, *, dry_run: bool) -> ImportResult:
+    def get_options_form(self, data: Any) -> ReplaceForm:
+        """Try the file, to find the stored figures that it may replace only if the officer agrees."""
+        warnings: list[str] = []
+        try:
+            with self.upload.open() as file:
+                rows = table.read(file, warn=warnings.append)
+            figures = import_figures(rows=rows, by=self.by, warn=warnings.append, dry_run=True)
+        except self.error_classes:  # `run` reports these, and the warnings
+            figures = []
+        return ReplaceForm(data, figures=figures)
+
+    def run(self, file: IO[bytes], options: Any, *, dry_run: bool) -> ImportResult:
         rows = table.read(file, warn=self.warnings.append)
-        figures = import_figures(rows=rows, by=self.by, warn=self.warnings.append, dry_run=dry_run)
+        keep = options.list_kept_lines()
+        with self.lock_figures():
+            figures = import_figures(rows=rows, by=self.by, warn=self.warnings.append, keep=keep, dry_run=dry_run)
         new = sum(figure.old is None for figure in figures)
         changed = sum(figure.is_changed for figure in figures)
         summary = f"Figures: {new:,} new, {changed:,} changed, {len(figures) - new - changed:,} unchanged"

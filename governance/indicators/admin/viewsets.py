@@ -7,13 +7,12 @@ from django.urls import URLPattern, path, reverse
 from wagtail.admin.viewsets.base import ViewSet
 
 from governance.audit import timeline
-from governance.core.permissions import validate_partnership_officer
 from governance.indicators import actions, areas, defaults, selectors
 from governance.indicators.admin import forms, import_views
+from governance.indicators.permissions import validate_editor
 from governance.indicators.series import Series
 from governance.indicators.values import add_label, format_reading
 from governance.models import Indicator, Person, Reading
-from governance.plan.private_figures import list_readable_indicators
 from governance.ui.action_view import GovernanceActionView
 from governance.ui.base import get_current_person, read_only_view, render_admin
 from governance.ui.ledger_views import LedgerViewSet, ViewSetActionView, apply_changes
@@ -45,6 +44,9 @@ class IndicatorViewSet(LedgerViewSet):
     search_fields = ["title", "definition"]
     index_template_name = "governance/admin/indicators/index.html"
 
+    def validate(self, row: Indicator, by: Person) -> list[str]:
+        return validate_editor(row, by=by)
+
     def save(self, row: Indicator | None, **values: Any) -> Indicator:
         by = values.pop("by")
         return actions.save_indicator(indicator=apply_changes(row or Indicator(), values), by=by)
@@ -52,11 +54,10 @@ class IndicatorViewSet(LedgerViewSet):
     def get_index_context(self, request: HttpRequest, context: dict[str, Any]) -> dict[str, Any]:
         """Load the latest readings for all the rows at once."""
         series = selectors.load_series(context["object_list"], public=False)
-        readable = set(list_readable_indicators(request.user).values_list("pk", flat=True))
         for row in context["object_list"]:
-            row.latest = _describe_latest(series[row.pk], shows_private=row.pk in readable)
+            row.latest = _describe_latest(series[row.pk])
         person = get_current_person(request)
-        if person is None or validate_partnership_officer(person):
+        if person is None or validate_editor(by=person):
             return {}
         errors = actions.validate_release_importer(person)
         return {"can_upload": not errors, "upload_errors": errors}
@@ -84,11 +85,7 @@ class IndicatorViewSet(LedgerViewSet):
     def detail(self, request: HttpRequest, pk: int) -> HttpResponse:
         indicator = self.get_row(request, pk)
         council = areas.get_council()
-        is_readable = list_readable_indicators(request.user).contains(indicator)
-        shown = indicator.readings.all()
-        if not is_readable:
-            shown = shown.public() if indicator.is_public else shown.none()
-        readings = shown.filter(selectors.filter_own_areas(council)).order_by("-period_start", "area_code")
+        readings = indicator.readings.filter(selectors.filter_own_areas(council)).order_by("-period_start", "area_code")
         return render_admin(
             request,
             "governance/admin/indicators/detail.html",
@@ -96,8 +93,7 @@ class IndicatorViewSet(LedgerViewSet):
             *super().get_crumbs(indicator),
             indicator=indicator,
             readings=[(reading, format_reading(reading, indicator.unit)) for reading in readings],
-            other_readings=shown.count() - len(readings),
-            is_closed=not is_readable and not indicator.is_public,
+            other_readings=indicator.readings.count() - len(readings),
             warning="" if council else areas.NO_COUNCIL,
             is_national=bool(defaults.get_file_name(indicator)),
             can_edit=self.can_edit(indicator, get_current_person(request)),
@@ -107,6 +103,9 @@ class IndicatorViewSet(LedgerViewSet):
 
 class ReadingView(GovernanceActionView):
     model = Reading
+
+    def get_blocking_errors(self) -> list[str]:
+        return validate_editor(self.object.indicator, by=self.by)
 
     def get_crumbs(self) -> list[Crumb]:
         return _get_crumbs(self.object.indicator)
@@ -141,13 +140,9 @@ class ReadingViewSet(ViewSet):
         ]
 
 
-def _describe_latest(series: Series, *, shows_private: bool) -> str:
-    if not (shows_private or series.indicator.is_public):
-        return "Private"
+def _describe_latest(series: Series) -> str:
     line = series.council
     points = [point for point in (line.latest, line.latest_estimate) if point] if line else []
-    if not shows_private:
-        points = [point for point in points if not point.is_private]
     texts = [f"{add_label(point.text, point.label)} in {point.period.label}" for point in points]
     return ", then ".join(texts) or "No local readings"
 

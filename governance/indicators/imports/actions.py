@@ -2,7 +2,7 @@
 
 import difflib
 from collections import defaultdict
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from dataclasses import dataclass
 
 from django.db import transaction
@@ -18,6 +18,7 @@ from governance.indicators.imports.dfe import MAX_ERRORS
 from governance.indicators.imports.table import FigureRow
 from governance.indicators.periods import Period
 from governance.indicators.selectors import get_cycle
+from governance.indicators.values import LOCAL_RELEASE
 from governance.models import Indicator, Reading
 from signpost.errors import ErrorDetail
 from signpost.tables.headings import normalise_heading
@@ -26,6 +27,7 @@ from signpost.tables.reader import format_lines
 
 @dataclass(frozen=True, slots=True)
 class SavedFigure:
+    line: int
     indicator: Indicator
     period: Period
     old: Reading | None
@@ -35,11 +37,22 @@ class SavedFigure:
     def is_changed(self) -> bool:
         return self.old is not None and (self.old.value, self.old.label) != (self.new.value, self.new.label)
 
+    @property
+    def ends_private_forecast(self) -> bool:
+        return self.old is not None and self.old.is_private and not self.new.is_private
+
+    @property
+    def replaces_national_figure(self) -> bool:
+        return self.old is not None and self.is_changed and not self.old.release.startswith(LOCAL_RELEASE)
+
 
 def import_figures(
-    *, rows: list[FigureRow], by: Actor, warn: Callable[[str], None], dry_run: bool = False
+    *, rows: list[FigureRow], by: Actor, warn: Callable[[str], None], keep: Collection[int] = (), dry_run: bool = False
 ) -> list[SavedFigure]:
-    """A dry run saves the figures and rolls back, so that its preview cannot differ from the import."""
+    """A dry run saves the figures and rolls back, so that its preview cannot differ from the import.
+
+    `keep` has the lines whose stored figure stays as it is.
+    """
     saved = []
     errors: list[str] = []
     with chain.write_transaction():
@@ -47,7 +60,7 @@ def import_figures(
         importer = _Importer(by, warn)
         for row in rows:
             try:
-                if figure := importer.save(row):
+                if figure := importer.save(row, keep_stored=row.line in keep):
                     saved.append(figure)
             except (ValueError, ActionError) as error:
                 errors.append(ErrorDetail(f"Line {row.line}: {error}", code="invalid_row"))
@@ -84,7 +97,7 @@ class _Importer:
         own = Reading.objects.filter(area_code__in=list_codes(council.code))
         self.stored = {(reading.indicator_id, Period(reading.period_start, reading.period)): reading for reading in own}
 
-    def save(self, row: FigureRow) -> SavedFigure | None:
+    def save(self, row: FigureRow, *, keep_stored: bool) -> SavedFigure | None:
         """Return None for a row with no figure, such as one of the template's that was not filled in."""
         if not row.value:
             return None
@@ -96,13 +109,15 @@ class _Importer:
         period = self._read_period(row, indicator)
         old = self.stored.get((indicator.pk, period))
         kind = cells.read_kind(row.kind)
+        if old and keep_stored:
+            return SavedFigure(row.line, indicator, period, old, old)
         # Otherwise last year's forecast, left in the spreadsheet, would be published as the actual.
         if old and old.value == value and not kind:
             if old.kind != Reading.Kind.ACTUAL and period.end < timezone.localdate():
                 self.warn(f"Line {row.line} repeats the {old.label}. If it is final, give its Type as Actual.")
-            return SavedFigure(indicator, period, old, old)
+            return SavedFigure(row.line, indicator, period, old, old)
         new = actions.save_figure(indicator=indicator, period=period, value=value, kind=kind, by=self.by)
-        return SavedFigure(indicator, period, old, new)
+        return SavedFigure(row.line, indicator, period, old, new)
 
     def _find_indicator(self, name: str) -> Indicator:
         slug = name.rstrip("/").rpartition("/indicators/")[2]

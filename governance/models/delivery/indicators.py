@@ -1,10 +1,12 @@
 """Indicators of demand and sufficiency, and their readings by area and period."""
 
 from django.db import models
+from django.db.models import Q
 from django.urls import reverse
 
 from governance.models.base import GovernedQuerySet, Ledgered
 from governance.models.bodies import Person
+from governance.privacy.hiding.figures import HidesPrivateFigures, IsReadable
 from signpost.database.history import History
 
 
@@ -13,7 +15,15 @@ class IndicatorQuerySet(GovernedQuerySet):
         return self.filter(is_public=True).for_the_public()
 
 
-class Indicator(Ledgered):
+class _IndicatorManager(models.Manager):
+    def get_queryset(self) -> models.QuerySet:
+        return super().get_queryset().filter(IsReadable("pk"))
+
+
+IndicatorManager = _IndicatorManager.from_queryset(IndicatorQuerySet)
+
+
+class Indicator(HidesPrivateFigures, Ledgered):
     """A statistic tracked over time, such as the number of EHC plans."""
 
     class Unit(models.TextChoices):
@@ -67,7 +77,7 @@ class Indicator(Ledgered):
 
     history = History()
 
-    objects = IndicatorQuerySet.as_manager()  # type: ignore[misc]  # django-stubs forbids what Django allows
+    objects = IndicatorManager()  # type: ignore[misc]  # django-stubs forbids what Django allows
 
     class Meta:
         ordering = ["title", "pk"]
@@ -85,7 +95,16 @@ class ReadingQuerySet(models.QuerySet):
         return self.filter(is_private=False)
 
 
-class Reading(models.Model):
+class _ReadingManager(models.Manager):
+    def get_queryset(self) -> models.QuerySet:
+        readings = super().get_queryset().filter(IsReadable("indicator"))
+        return readings.filter(Q(is_private=False) | IsReadable("indicator", private_forecasts=True))
+
+
+ReadingManager = _ReadingManager.from_queryset(ReadingQuerySet)
+
+
+class Reading(HidesPrivateFigures, models.Model):
     """The value of an indicator for one area and period.
 
     Readings are bulk data, so they are not in the ledger. Each import or edit is recorded against the indicator.
@@ -132,7 +151,7 @@ class Reading(models.Model):
     # The revisions before that one, newest first. Each is its ISO date and the value that it replaced, as text.
     earlier_revisions = models.JSONField(default=list, blank=True)
 
-    objects = ReadingQuerySet.as_manager()
+    objects = ReadingManager()
 
     class Meta:
         ordering = ["period_start", "period", "area_code"]

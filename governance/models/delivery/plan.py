@@ -11,10 +11,11 @@ from django.utils.text import capfirst
 
 from governance.lib import action_statuses
 from governance.lib.due_dates import DuePeriod, describe_due
-from governance.models.base import Ledgered, UndiscardedManager
+from governance.models.base import GovernedManager, Ledgered, UndiscardedManager
 from governance.models.bodies import Person
 from governance.models.delivery.indicators import Indicator
 from governance.models.documents import Edition
+from governance.privacy.hiding.figures import HidesPrivateFigures, IsReadable
 from governance.states import EditionState
 from signpost.database.history import History
 from signpost.dates import AcademicYear, format_date
@@ -321,7 +322,12 @@ class ProgressUpdate(Ledgered):
         return f"Progress update of {format_date(self.dated)}"
 
 
-class Measure(Ledgered):
+class MeasureManager(GovernedManager):
+    def get_queryset(self) -> Any:
+        return super().get_queryset().filter(IsReadable("indicator"))
+
+
+class Measure(HidesPrivateFigures, Ledgered):
     """A baseline and targets for a priority. The latest value is read from the indicator."""
 
     class Direction(models.TextChoices):
@@ -339,6 +345,8 @@ class Measure(Ledgered):
     is_removed = models.BooleanField("removed", default=False)
 
     history = History()
+
+    objects = MeasureManager()  # type: ignore[misc]  # django-stubs forbids what Django allows
 
     class Meta:
         ordering = ["pk"]

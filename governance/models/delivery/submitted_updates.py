@@ -13,6 +13,7 @@ from governance.models.delivery.indicators import Indicator
 from governance.models.delivery.plan import PlanAction, PlanYear, ProgressUpdate
 from governance.models.delivery.risks import Impact, Likelihood, Risk
 from governance.models.delivery.rounds import ReportingRound
+from governance.privacy.hiding.figures import HidesPrivateFigures, IsReadable
 
 
 class ReportingLink(models.Model):
@@ -47,7 +48,12 @@ class ReportingLink(models.Model):
         return self.revoked_on is not None or self.owner.is_deactivated or self.fingerprint != self.digest_address()
 
 
-class SubmittedUpdate(models.Model):
+class SubmittedUpdateManager(models.Manager["SubmittedUpdate"]):
+    def get_queryset(self) -> models.QuerySet["SubmittedUpdate"]:
+        return super().get_queryset().filter(Q(indicator=None) | IsReadable("indicator"))
+
+
+class SubmittedUpdate(HidesPrivateFigures, models.Model):
     """One version of an update on an action, indicator or risk. A correction is a new row, so no text is overwritten."""
 
     class State(models.TextChoices):
@@ -89,6 +95,8 @@ class SubmittedUpdate(models.Model):
     published_as = models.OneToOneField(
         ProgressUpdate, null=True, blank=True, on_delete=models.PROTECT, related_name="+"
     )
+
+    objects = SubmittedUpdateManager()
 
     class Meta:
         ordering = ["pk"]

@@ -25,7 +25,6 @@ from governance.plan.permissions import (
     validate_plan_lead,
     validate_unlocked,
 )
-from governance.plan.private_figures import can_read_plan_figures
 from governance.plan.risks.permissions import can_read_risks
 from governance.plan.rounds import selectors as rounds
 from governance.ui.base import get_blocking_errors, get_current_person, read_only_view, render_admin
@@ -45,8 +44,7 @@ def year(request: HttpRequest, pk: int) -> HttpResponse:
 
     by = get_current_person(request)
     approved = selectors.approved_years()
-    is_outsider = not can_read_plan_figures(request.user, plan_year)
-    by_priority = measures.for_plan(plan_year, public=is_outsider, approved=approved)
+    by_priority = measures.for_plan(plan_year, public=False, approved=approved)
     context = _year_context(plan_year, by) | present_table(filters, rows, ordering, by_priority)
     if context["may_amend"]:
         context["to_review"] = len(rounds.list_waiting(plan_year))

@@ -9,6 +9,8 @@ from typing import Any
 public_reader: ContextVar[Any] = ContextVar("governance_reader", default=None)
 # The redactor for the current admin user (see governance/privacy/redaction/permissions.py).
 officer_reader: ContextVar[Any] = ContextVar("governance_officer", default=None)
+# Which private indicators and forecasts the current request may read (see `figures`).
+figure_reader: ContextVar[Any] = ContextVar("governance_figures", default=None)
 
 
 def get_redactor() -> Any:
@@ -18,11 +20,13 @@ def get_redactor() -> Any:
 
 @contextmanager
 def unredacted() -> Iterator[None]:
-    """Read stored text in this block, even during a request. Use it in code that acts on the text without showing it."""
+    """Read stored text and private figures, even during a request. Use it to act on them without showing them."""
     public = public_reader.set(None)
     officer = officer_reader.set(None)
+    figures = figure_reader.set(None)
     try:
         yield
     finally:
         public_reader.reset(public)
         officer_reader.reset(officer)
+        figure_reader.reset(figures)

@@ -26,10 +26,22 @@ from django.utils import timezone
 from governance.core.ledger import visibility
 from governance.core.ledger.serializers import subject_of
 from governance.core.permissions import covered_by_partnership, list_partnership_posts
-from governance.models import Appointment, Body, Edition, LedgerPayload, MeetingAction, Membership, Person, Withholding
+from governance.models import (
+    Appointment,
+    Body,
+    Edition,
+    LedgerPayload,
+    MeetingAction,
+    Membership,
+    Person,
+    Pin,
+    Withholding,
+)
 from governance.models.submissions import Access
 from governance.privacy.hiding.columns import PUBLIC_TEXT_COLUMNS, SLUG_COLUMN
+from governance.privacy.hiding.figures import list_hidden_titles
 from governance.privacy.hiding.hidden import Hidden, withheld
+from governance.privacy.hiding.indicators import PRIVATE_NOTICE, hide_indicators
 from governance.privacy.hiding.kinds import KINDS, MEMBERSHIP_KIND
 from governance.privacy.hiding.reader import Redactor, current_officer, neutral_slug, set_redacted, unredacted
 from governance.privacy.hiding.related_rows import by_kind
@@ -171,7 +183,7 @@ class OfficerRedactor(Redactor):
         """Whether the user may read the private indicators and forecasts of every board."""
         return self.bodies is None or list_partnership_posts().filter(person__user=self.user.pk).exists()
 
-    def has_closed_figures(self, subject: str) -> bool:
+    def _has_closed_figures(self, subject: str) -> bool:
         """Return whether the subject or its history holds figures that the user may not read."""
         if not subject.startswith(("indicator:", "measure:")) or self.reads_every_figure:
             return False
@@ -199,6 +211,8 @@ class OfficerRedactor(Redactor):
         if isinstance(row, LedgerPayload):
             return self._redact_payload(row)
         row = super().redact(row)
+        if isinstance(row, Pin):
+            self._hide_private_targets(row)
         if SLUG_COLUMN in PUBLIC_TEXT_COLUMNS.get(kind, ()) and SLUG_COLUMN in row.__dict__:
             is_private = f"{kind}:{row.pk}" in self.rights.private
             if (address := neutral_slug(row) if is_private else self.address(row)) != row.slug:
@@ -216,6 +230,13 @@ class OfficerRedactor(Redactor):
             if row.__dict__.get(column) and not is_public_reason:
                 set_redacted(row, column, self._in_place(row, kind, column) or placeholder)
         return row
+
+    def _hide_private_targets(self, pin: Pin) -> None:
+        """A board that was sent the snapshot reads all of it, because it approves only what it was shown."""
+        html = pin.__dict__.get("html", "")
+        shown = hide_indicators(html, dict.fromkeys(list_hidden_titles(), PRIVATE_NOTICE))
+        if shown != html and not self.can_read(subject_of(pin)):
+            set_redacted(pin, "html", shown)
 
     def _is_own_action(self, row: Any) -> bool:
         """Return whether the row is an action assigned to the user, who must see it even without a seat on the body."""
@@ -241,7 +262,7 @@ class OfficerRedactor(Redactor):
             return whole
         if visibility.PRIVATE_ANSWER in text and subject in self._closed_answers.earlier:
             return private_answers.NOTICE
-        if self.has_closed_figures(subject):
+        if self._has_closed_figures(subject):
             return PRIVATE_FIGURES_NOTICE
         if parts := self.hidden.parts.get(subject):
             return next(iter(parts.values()))
@@ -264,7 +285,9 @@ class OfficerRedactor(Redactor):
     def _redact_payload(self, payload: LedgerPayload) -> LedgerPayload:
         """Redact a ledger payload, which repeats its row's text."""
         with unredacted():
-            if not (self.rights.wholly or self.hidden or visibility.PRIVATE_ANSWER in str(payload.canonical)):
+            has_private_figures = not self.reads_every_figure and visibility.subjects_with_private_figures()
+            has_private_answer = visibility.PRIVATE_ANSWER in str(payload.canonical)
+            if not (self.rights.wholly or self.hidden or has_private_figures or has_private_answer):
                 return payload
             placeholder = self.keeps_back(payload.entry.subject, str(payload.canonical))
         if placeholder:

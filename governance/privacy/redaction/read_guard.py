@@ -1,4 +1,4 @@
-"""Refuse a query that would return redactable text outside a model instance, where redaction cannot reach it.
+"""Refuse a query that would return redactable text or a private figure outside a model instance, where redaction cannot reach it.
 
 It does so even if nothing has been redacted yet, so that the first test of a new view finds the mistake.
 """
@@ -15,6 +15,7 @@ from django.db.models.sql import Query
 from django.db.models.sql.where import WhereNode
 
 from governance.privacy.hiding.context import get_redactor
+from governance.privacy.hiding.figures import HIDDEN_COLUMNS
 from governance.privacy.redaction.permissions import redactable_columns
 
 # These test or measure a column without returning its text.
@@ -57,6 +58,7 @@ def _get_redactable_fields() -> frozenset[Field]:
     fields: set[Any] = set()
     for model in apps.get_app_config("governance").get_models():
         original = getattr(model, "instance_type", model)  # a history table has the same text
-        columns = redactable_columns(str(original._meta.model_name))
+        kind = str(original._meta.model_name)
+        columns = redactable_columns(kind).union(HIDDEN_COLUMNS.get(kind, ()))
         fields.update(field for field in model._meta.concrete_fields if field.name in columns)
     return frozenset(fields)

@@ -4,6 +4,7 @@ from collections.abc import Callable
 from functools import wraps
 from typing import Any, ParamSpec, TypeVar
 
+from governance.privacy.hiding.figures import FigureReader, read_figures_as
 from governance.privacy.hiding.hidden import Hidden
 from governance.privacy.hiding.reader import Redactor, as_the_public, unredacted
 from signpost.caching.lookups import cache_until_changed
@@ -19,7 +20,7 @@ def cache_as_public(function: Callable[P, R]) -> Callable[P, R]:
     def load(hidden: Hidden, /, *args: Any, **kwargs: Any) -> R:
         redactor = Redactor()
         redactor.hidden = hidden
-        with unredacted(), as_the_public(redactor):
+        with unredacted(), as_the_public(redactor), read_figures_as(FigureReader(find_own=frozenset)):
             return function(*args, **kwargs)
 
     @wraps(function)

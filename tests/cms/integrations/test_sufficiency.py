@@ -105,7 +105,7 @@ def test_an_existing_indicator_keeps_its_type_of_year(school_import):
 
 
 def test_a_refused_reading_creates_nothing(school_import):
-    with raises_code(ActionError, "not_partnership_officer"):
+    with raises_code(ActionError, "not_lead_or_clerk"):
         record_places(school_import=school_import, shown=SHOWN, by=making.person("Sam Member"))
     with raises_code(ActionError, "figures_changed"):
         record_places(school_import=school_import, shown=SHOWN.replace("162", "150"), by=BY)

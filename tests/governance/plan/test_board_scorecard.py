@@ -5,19 +5,24 @@ from decimal import Decimal
 
 import pytest
 from django.contrib.auth.models import Permission
+from django.db.models import Max
+from django.http import HttpResponse
 from django.test import Client
 from django.urls import reverse
 
-from governance.bodies.actions import appointments
+from governance.bodies.actions import appointments, registers
 from governance.core.permissions import PERMISSION
 from governance.exceptions import ActionError
 from governance.indicators import actions
 from governance.indicators.periods import parse_period
 from governance.indicators.selectors import get_series
 from governance.meetings.admin.papers.my_papers import PAPERS
-from governance.models import Indicator, Measure, Post, Reading
+from governance.middleware import OfficerReadingMiddleware, PublicReadingMiddleware
+from governance.models import Body, Indicator, LedgerPayload, Measure, Pin, Post, Reading
 from governance.plan.actions import content, years
 from governance.plan.scorecard import get_scorecard
+from governance.privacy.hiding.reader import unredacted
+from governance.privacy.redaction.read_guard import UnredactedReadError
 from tests.errors import raises_code
 from tests.factories import governance as factories
 from tests.governance.indicators.tables import BY, set_council
@@ -56,7 +61,7 @@ def module_data(module_db):
         other_priority = content.add_priority(year=other, title="Therapy", by=BY)
         content.add_action(priority=other_priority, title="Recruit", due_on=other.ends_on, by=BY)
         for title, priority in (("Exclusions", plan.priority), ("Waits", other_priority)):
-            indicator = add_indicator(title, is_public=False)
+            indicator = add_indicator(title, definition=f"How we count {title}", is_public=False)
             save(indicator, 2079, 40)
             content.add_measure(priority=priority, indicator=indicator, baseline=40, target=30, by=BY)
         budget = add_indicator("Budget", unit="pounds")
@@ -184,6 +189,12 @@ def read_governance_screens(person, plan):
     return {url: client.get(url).getvalue().decode().replace(",", "") for url in urls}
 
 
+def appoint(post, body):
+    person = factories.person(f"Robin {post.label}", signs_in=True)
+    appointments.appoint(person=person, body=body, post=post, valid_from=TODAY, by=BY)
+    return person
+
+
 def list_screens_with(figure, screens):
     return [url for url, text in screens.items() if figure in text]
 
@@ -192,14 +203,13 @@ def test_governance_screens_show_a_private_figure_only_to_its_board_and_the_offi
     exclusions = Indicator.objects.get(slug="exclusions")
     save(exclusions, 2079, 79_130_246)
     plan = exclusions.measures.get().priority.year
-    neighbour = factories.person("Robin Neighbour", signs_in=True)
-    appointments.appoint(person=neighbour, body=cast.wellbeing, post=Post.VICE_CHAIR, valid_from=TODAY, by=BY)
+    neighbour = appoint(Post.VICE_CHAIR, cast.wellbeing)
 
     own_chair = read_governance_screens(cast.chair, plan)
     other_chair = read_governance_screens(neighbour, plan)
     lead = read_governance_screens(cast.lead, plan)
 
-    for figure in ("78500000", "79130246"):
+    for figure in ("78500000", "79130246", "Exclusions"):
         assert list_screens_with(figure, other_chair) == []
         assert reverse("indicators_admin:index") in list_screens_with(figure, own_chair)
         assert reverse("governance_admin:ledger-entries") in list_screens_with(figure, lead)
@@ -208,3 +218,114 @@ def test_governance_screens_show_a_private_figure_only_to_its_board_and_the_offi
     assert "Baseline" not in other_chair[measure_page]
     assert any("/plan/" in url for url in list_screens_with("79130246", own_chair))
     assert reverse("indicators_admin:index") in list_screens_with("70200000", other_chair)
+
+
+# Built when the module loads, as a view's `queryset` is.
+EVERY_INDICATOR = Indicator.objects.all()
+SECRETS = ["Exclusions", "How we count Exclusions", "79130246", "61357", "78500000"]
+
+
+def careless_view(request):
+    """List every indicator, target and figure, by each way of reaching them."""
+    rows = [*EVERY_INDICATOR.all(), *Measure.objects.all(), *Reading.objects.all()]
+    rows += [*Measure._base_manager.all(), *Reading._base_manager.all()]
+    rows += [measure.indicator for measure in Measure._base_manager.select_related("indicator")]
+    rows += [reading for row in EVERY_INDICATOR.prefetch_related("readings") for reading in row.readings.all()]
+    return HttpResponse(str([getattr(row, field.attname) for row in rows for field in row._meta.fields]))
+
+
+def find_secrets(response):
+    return [secret for secret in SECRETS if secret in response.content.decode()]
+
+
+@pytest.fixture
+def open_as(rf, cast):
+    """Give Exclusions a figure and a target that nothing else has, and return a function that opens an admin view."""
+    exclusions = Indicator.objects.get(slug="exclusions")
+    save(exclusions, 2079, 79_130_246)
+    draft = years.start_plan(
+        title="Next plan",
+        starts_on=date(2082, 4, 1),
+        ends_on=date(2083, 3, 31),
+        overseen_by=cast.board,
+        by=cast.lead,
+    )
+    priority = content.add_priority(year=draft, title="Inclusion", by=BY)
+    content.add_measure(priority=priority, indicator=exclusions, baseline=70_000, target=61_357, by=BY)
+
+    def open_view(person, view):
+        request = rf.get("/admin/trial/")
+        request.user = person.user
+        return OfficerReadingMiddleware(view)(request)
+
+    return open_view
+
+
+def test_a_screen_written_with_no_thought_of_privacy_shows_another_board_nothing(cast, open_as):
+    response = open_as(appoint(Post.VICE_CHAIR, cast.wellbeing), careless_view)
+
+    assert find_secrets(response) == []
+    assert b"How we count Waits" in response.content
+    assert b"70200000" in response.content
+    assert find_secrets(open_as(cast.chair, careless_view)) == SECRETS
+
+
+@pytest.mark.usefixtures("open_as")
+def test_such_a_page_shows_a_visitor_nothing(rf):
+    assert find_secrets(PublicReadingMiddleware(careless_view)(rf.get("/trial/"))) == []
+
+
+def test_scripts_and_snapshots_read_everything(cast, open_as):
+    assert find_secrets(careless_view(None)) == SECRETS
+    assert find_secrets(open_as(appoint(Post.VICE_CHAIR, cast.wellbeing), unredacted()(careless_view))) == SECRETS
+
+
+def test_a_figure_cannot_be_read_through_a_join(cast, open_as):
+    with pytest.raises(UnredactedReadError):
+        open_as(cast.chair, lambda request: list(Indicator.objects.annotate(Max("readings__value"))))
+
+
+def test_the_ledger_does_not_give_a_private_figure_away(cast, open_as):
+    def view(request):
+        return HttpResponse(str([payload.canonical for payload in LedgerPayload.objects.all()]))
+
+    assert find_secrets(open_as(appoint(Post.VICE_CHAIR, cast.wellbeing), view)) == []
+
+
+def test_a_snapshot_shows_a_private_target_only_to_the_boards_that_were_sent_it(cast, open_as):
+    def view(request):
+        return HttpResponse(str([pin.html for pin in Pin.objects.all()]))
+
+    forum = registers.save_record(row=Body(name="Schools Forum", slug="schools-forum"), by=BY)
+
+    assert find_secrets(open_as(appoint(Post.CHAIR, forum), view)) == []
+    assert find_secrets(open_as(appoint(Post.VICE_CHAIR, cast.wellbeing), view)) == ["Exclusions"]
+
+
+@pytest.mark.parametrize(
+    ("post", "board", "code"),
+    [(Post.SCRUTINY_OFFICER, "board", "not_lead_or_clerk"), (Post.CLERK, "wellbeing", "other_boards_indicator")],
+)
+def test_only_the_overseeing_boards_lead_and_clerk_change_an_indicator(cast, post, board, code):
+    officer = appoint(post, getattr(cast, board))
+    exclusions = Indicator.objects.get(slug="exclusions")
+    reading = exclusions.readings.get()
+    exclusions.is_public = True
+
+    with raises_code(ActionError, code):
+        actions.save_indicator(indicator=exclusions, by=officer)
+    with raises_code(ActionError, code):
+        actions.correct_reading(reading=reading, value=Decimal(41), by=officer)
+    with raises_code(ActionError, code):
+        actions.delete_reading(reading=reading, by=officer)
+
+    exclusions.owner = officer
+    actions.save_indicator(indicator=exclusions, by=cast.clerk)
+    assert actions.correct_reading(reading=reading, value=Decimal(41), by=officer).value == 41
+
+
+def test_any_lead_or_clerk_changes_an_indicator_that_no_plan_measures(cast, initial_data):
+    forecast = initial_data["spending"].readings.get(is_private=True)
+    clerk = appoint(Post.CLERK, cast.wellbeing)
+
+    assert not actions.correct_reading(reading=forecast, value=forecast.value, publish=True, by=clerk).is_private

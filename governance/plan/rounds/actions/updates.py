@@ -9,8 +9,8 @@ from django.utils import timezone
 from governance.core.ledger import chain
 from governance.core.ledger.actors import Actor, person_of
 from governance.exceptions import raise_if_errors
-from governance.indicators.actions import validate_reporter
 from governance.indicators.periods import Period
+from governance.indicators.permissions import validate_reporter
 from governance.indicators.values import validate_value
 from governance.models import Indicator, Milestone, PlanAction, PlanYear, ReportingRound, Risk, SubmittedUpdate
 from governance.plan import validators

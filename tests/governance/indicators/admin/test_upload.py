@@ -16,6 +16,7 @@ from governance.models import Indicator, Reading
 from signpost.inputs import limits
 from tests import accounts
 from tests.factories import governance as making
+from tests.governance.indicators import tables
 from tests.governance.indicators.tables import BY, set_council
 from tests.governance.support import approval_rounds, officers
 
@@ -110,7 +111,51 @@ def test_a_forecast_left_in_the_file_does_not_become_the_actual(lead, cast):
     with making.clock(datetime(2041, 5, 1, tzinfo=UTC)):
         later = officers.signed_in(cast.lead)
         assert upload(later, "spending,2040/41,£5m,")[0][2:4] == ["Forecast", "Unchanged"]
-        assert upload(later, "spending,2040/41,£5m,Actual")[0][2] == "Actual"
+
+
+def answer(client, url, choice):
+    """Answer the question about the first row, and confirm the preview that follows."""
+    key = client.post(url, {"line_2": choice}).context["choices"]
+    client.post(url, {"line_2": choice, "confirm": key})
+
+
+@pytest.mark.parametrize("row", ["spending,2040/41,£6m,", "spending,2040/41,£5m,Actual"])
+@pytest.mark.parametrize(("choice", "label"), [("keep", "private forecast"), ("replace", "")])
+def test_a_private_forecast_becomes_the_actual_only_if_the_officer_agrees(lead, cast, row, choice, label):
+    upload(lead, "spending,2040/41,£5m,")
+
+    with making.clock(datetime(2041, 5, 1, tzinfo=UTC)):
+        later = officers.signed_in(cast.lead)
+        url = preview(later, row).url
+        assert "Keep the private forecast of £5,000,000" in officers.words(later.get(url))
+        assert later.post(url).context["form"].has_error("line_2", "required")
+        answer(later, url, choice)
+
+    assert Reading.objects.get().label == label
+
+
+@pytest.mark.parametrize(("choice", "value"), [("keep", 140), ("replace", 150)])
+def test_a_local_figure_replaces_the_dfes_only_if_the_officer_agrees(lead, choice, value):
+    indicator, _ = tables.load(tables.row(2024, 140))
+
+    url = preview(lead, f"{indicator.slug},2024,150,").url
+    assert "Keep the Department for Education’s figure of 140" in officers.words(lead.get(url))
+    answer(lead, url, choice)
+
+    assert indicator.readings.get().value == value
+
+
+def test_an_old_preview_does_not_overwrite_a_figure_saved_since(lead):
+    old_preview = preview(lead, "Appeals,Q1 2040/41,20,")
+    upload(lead, "Appeals,Q1 2040/41,25,")
+
+    response = officers.confirm_import(lead, old_preview)
+
+    assert Reading.objects.get().value == 25
+    assert "Nothing was saved" in officers.words(response)
+    assert read_rows(response)[0][3] == "Replaces 25"
+    officers.confirm_import(lead, response)
+    assert Reading.objects.get().value == 20
 
 
 def test_bad_rows_are_named_and_nothing_is_saved(lead):
