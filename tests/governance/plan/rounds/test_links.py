@@ -10,6 +10,7 @@ from django.utils import timezone
 from cms.demo.dates import as_of
 from governance.bodies.actions import registers
 from governance.indicators.actions import save_indicator
+from governance.indicators.actions import save_indicator
 from governance.indicators.periods import list_periods
 from governance.models import ProgressUpdate, SubmittedUpdate
 from governance.plan.actions import amendments, progress
@@ -45,6 +46,16 @@ def test_figures_are_checked_then_reviewed(cast, plan, send):
     review.publish_updates(year=plan.year, update_ids=[SubmittedUpdate.objects.get().pk], by=cast.lead)
 
     assert plan.waits.readings.get().value == 61.5
+
+
+def test_an_owner_reports_a_private_indicator_by_link(client, plan, send):
+    plan.waits.is_public = False
+    save_indicator(indicator=plan.waits, by=BY)
+
+    assert plan.waits.title in client.get(plan.figures_url).text
+    send(plan.figures_url, **{f"figure-{plan.year.start_year}-07-01": "61.5%"})
+
+    assert SubmittedUpdate.objects.get().indicator == plan.waits
 
 
 def test_a_figure_sent_before_its_period_ends_is_a_private_forecast(client, cast, plan):
