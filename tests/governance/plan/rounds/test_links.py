@@ -10,7 +10,6 @@ from django.utils import timezone
 from cms.demo.dates import as_of
 from governance.bodies.actions import registers
 from governance.indicators.actions import save_indicator
-from governance.indicators.actions import save_indicator
 from governance.indicators.periods import list_periods
 from governance.models import ProgressUpdate, SubmittedUpdate
 from governance.plan.actions import amendments, progress

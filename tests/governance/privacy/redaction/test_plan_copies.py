@@ -283,7 +283,8 @@ def test_erasing_a_copy_cannot_reach_a_held_action(data):
 def test_an_officer_of_another_board_cannot_read_or_overwrite_redacted_text(data):
     stranger = making.board("Schools Forum").lead
     stranger.user.groups.add(Group.objects.get(name="Editor"))
-    client, indicator = officers.signed_in(stranger, role="Lead officer"), data["indicator"]
+    client = officers.signed_in(stranger, role="Lead officer")
+    indicator = save_indicator(indicator=Indicator(slug="unmeasured", title="Visits to the Bilby family"), by=BY)
     withhold(data, data["action"])
     withhold(data, indicator, "title")
 
@@ -294,7 +295,9 @@ def test_an_officer_of_another_board_cannot_read_or_overwrite_redacted_text(data
 
     assert "Grow supported internships" in draft
     assert "Quill" not in draft
-    assert Indicator.objects.values_list("title", "caveats").get() == (INDICATOR, "Counted in May.")
+    assert "Bilby" not in shown["title"]
+    indicator.refresh_from_db()
+    assert (indicator.title, indicator.caveats) == ("Visits to the Bilby family", "Counted in May.")
 
 
 def test_only_the_two_officers_get_links_to_redact(data):
