@@ -29,7 +29,7 @@ from governance.models import (
     Withholding,
 )
 from governance.privacy.hiding.reader import public_redactor, redaction_notice, unredacted
-from signpost.erasure import ERASED
+from signpost.database.erasure import ERASED
 
 
 def sentences(found: Iterable[LedgerEntry]) -> list[Line]:

@@ -12,7 +12,7 @@ from django.db.models import Prefetch, Q, TextChoices
 from governance.coproduction import selectors
 from governance.coproduction.sections import WHOLE_DRAFT, section_headings
 from governance.models import Consultation, ConsultationComment, Edition, Engagement, FeedbackTheme, Workshop
-from signpost.erasure import ERASED
+from signpost.database.erasure import ERASED
 
 Status = ConsultationComment.Status
 

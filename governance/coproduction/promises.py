@@ -8,7 +8,7 @@ from django.db.models import Q, QuerySet
 
 from governance.models import Edition, FeedbackTheme
 from governance.plan import selectors as plan_selectors
-from signpost.erasure import ERASED
+from signpost.database.erasure import ERASED
 
 
 @dataclass(frozen=True, slots=True)

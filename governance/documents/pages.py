@@ -32,7 +32,7 @@ from governance.models import Edition, Pin
 from governance.privacy.hiding import reader
 from governance.privacy.redaction import permissions as redaction_permissions
 from governance.states import CORRECTABLE, EditionState
-from signpost.erasure import ERASED
+from signpost.database.erasure import ERASED
 from signpost.errors import ErrorDetail
 from signpost.forms.pages import PageForm
 

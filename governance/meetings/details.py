@@ -14,7 +14,7 @@ from governance.models import CLOSED, Meeting
 from governance.models.meeting_fields import DETAIL_FIELDS, ENTRY_FIELDS, MINUTED_FIELDS
 from governance.rules import attendance, terms_of_reference
 from governance.states import CALLED_OFF
-from signpost.erasure import ERASED
+from signpost.database.erasure import ERASED
 from signpost.errors import ErrorDetail
 
 _WEB_URL = re.compile(r"https?://\S+", re.IGNORECASE)

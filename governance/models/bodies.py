@@ -12,9 +12,9 @@ from django.db import models
 from django.db.models import F, Q
 
 from governance.models.base import GovernedQuerySet, Ledgered
+from signpost.database.erasure import ERASED
 from signpost.database.history import History
 from signpost.dates import format_date
-from signpost.erasure import ERASED
 
 
 def new_salt() -> str:

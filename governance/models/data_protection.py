@@ -64,6 +64,8 @@ class ErasureRequest(Ledgered):
         ]
 
     def __str__(self) -> str:
+        if self.is_for_name:
+            return f"Erasure of a name ({self.subject.removeprefix(NAME_PREFIX)})"
         return f"Erasure of {self.subject} {self.part}".strip()
 
     @property

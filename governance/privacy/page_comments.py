@@ -9,7 +9,7 @@ from datetime import datetime
 
 from wagtail.models import Comment, CommentReply, PageLogEntry
 
-from signpost.erasure import ERASED
+from signpost.database.erasure import ERASED
 
 
 @dataclass(frozen=True, slots=True)

@@ -42,7 +42,7 @@ from governance.privacy.hiding.kinds import KINDS
 from governance.privacy.hiding.matching import TextMatcher
 from governance.privacy.hiding.reader import unredacted
 from governance.privacy.hiding.related_rows import by_kind
-from signpost.erasure import ERASED
+from signpost.database.erasure import ERASED
 
 # Other apps add their matches. Each hook takes the matchers and the (first, last) days of the period.
 SEARCH_HOOK = "find_subject_access_matches"

@@ -11,8 +11,8 @@ from governance.core.files.actions import ACCEPTED
 from governance.models import Decision, Meeting, Person, PlanAction
 from governance.rules import exempt_information
 from governance.states import RESOLVABLE
+from signpost.database.erasure import ERASED
 from signpost.dates import format_date_time
-from signpost.erasure import ERASED
 from signpost.inputs import limits
 from signpost.inputs.uploads import FileSizeValidator
 

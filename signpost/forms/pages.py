@@ -6,7 +6,7 @@ from django import forms
 from wagtail.admin.forms import WagtailAdminPageForm
 from wagtail.models import PageLogEntry
 
-from signpost.erasure import ERASURE_ACTION_PART
+from signpost.database.erasure import ERASURE_ACTION_PART
 from signpost.forms.text_limits import TextLimitsMixin
 
 

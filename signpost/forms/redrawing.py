@@ -11,7 +11,7 @@ from django import forms
 from django.utils.datastructures import MultiValueDict
 from wagtail.blocks import BlockField
 
-from signpost.erasure import ERASED
+from signpost.database.erasure import ERASED
 from signpost.forms.field_values import describe, digest_stored, digest_submitted, digest_value, to_post_data
 
 # The digests that a page held, by the name of the input or the prefix of the rows.

@@ -170,8 +170,9 @@ def test_actions_are_keyword_only_and_take_an_actor(name):
 def test_every_action_module_has_a_validator(name):
     functions = public_functions(import_module(f"governance.{name}"))
 
-    # Advancing follows an already validated decision, and the CSV import validates with a dry run.
-    if not name.startswith(("approvals.actions.advance", "approvals.actions.effects", "decisions.imports.actions")):
+    # Advancing and erasing a row follow an already validated action, and the CSV import validates with a dry run.
+    followers = ("approvals.actions.advance", "approvals.actions.effects", "privacy.actions.erase_row")
+    if not name.startswith((*followers, "decisions.imports.actions")):
         assert any(is_validator(function) for function in functions)
 
 

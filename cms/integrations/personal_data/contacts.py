@@ -14,7 +14,7 @@ from governance.privacy.hiding.matching import normalize_text
 from localoffer.lib.contacts import is_named_after, is_personal_name, strip_titles
 from localoffer.match_keys import phone_keys
 from localoffer.models import Claim, Contact, Organization, PatchRow, Phone, PlanRow, Service
-from signpost.erasure import ERASED
+from signpost.database.erasure import ERASED
 
 # Starts the key of a contact in a change request or a claim.
 KEY_PREFIX = "contact-"

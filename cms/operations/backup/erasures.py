@@ -8,7 +8,7 @@ from wagtail.models import ModelLogEntry, PageLogEntry, Site
 
 from governance.models import LedgerEntry
 from governance.privacy.redaction.removals import REMOVALS
-from signpost.erasure import ERASURE_ACTION_PART
+from signpost.database.erasure import ERASURE_ACTION_PART
 
 BACKED_UP_ACTION = "signpost.backup.after_erasure"
 

@@ -9,8 +9,8 @@ from governance.privacy.hiding.hidden import withheld_parts
 from governance.privacy.hiding.reader import as_the_public
 from governance.privacy.hiding.related_rows import by_kind
 from governance.privacy.redaction.permissions import restricted_pages
+from signpost.database.erasure import ERASED
 from signpost.dates import format_date
-from signpost.erasure import ERASED
 from signpost.errors import ErrorDetail
 
 EXEMPT = ErrorDetail("This draft is exempt or confidential, so it cannot be shared by link.", code="edition_exempt")

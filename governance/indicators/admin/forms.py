@@ -221,7 +221,7 @@ class ReleaseForm(forms.Form):
     published_on = _build_publication_date_field()
 
 
-class ReplaceForm(forms.Form):
+class ReplaceForm(TextLimitsMixin, forms.Form):
     """Ask about each uploaded figure that would end a private forecast, or replace a national statistic."""
 
     def __init__(self, data: Any, *, figures: list[SavedFigure]) -> None:

@@ -8,18 +8,23 @@ from functools import cached_property
 from typing import IO, Any
 
 from django import forms
-from django.db.models import Max
+from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.core.ledger import chain
-from governance.exceptions import ActionError
+from governance.exceptions import raise_if_errors
 from governance.indicators import actions, areas, defaults
 from governance.indicators.admin.forms import ImportForm, ReleaseForm, ReplaceForm, UploadForm
 from governance.indicators.imports import dfe, release, table, units
-from governance.indicators.imports.actions import SavedFigure, import_figures
+from governance.indicators.imports.actions import (
+    FIGURES_CHANGED,
+    SavedFigure,
+    get_latest_version,
+    import_figures,
+    validate_unchanged,
+)
 from governance.indicators.imports.dfe import Extract
 from governance.indicators.permissions import validate_editor
 from governance.indicators.values import format_reading, format_value, is_small_count
@@ -27,7 +32,6 @@ from governance.lib.csv_export import csv_response
 from governance.models import Indicator
 from governance.ui.base import read_only_view
 from governance.ui.import_view import GovernanceImportView
-from signpost.errors import ErrorDetail
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.import_view import ImportResult
@@ -35,14 +39,13 @@ from signpost.inputs.uploads import FileSizeValidator
 from signpost.screens.action_view import Crumb
 
 PREVIEW_ROWS = 12
-CHANGED = "Nothing was saved, because an indicator or figure changed after your preview. Check the preview again."
 
 
 class IndicatorImportView(GovernanceImportView):
     """An import whose preview lapses when any indicator or figure changes."""
 
     def get(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
-        self.version = _get_latest_version()
+        self.version = get_latest_version()
         return super().get(request, **kwargs)
 
     def get_preview_key(self, options: forms.Form) -> str:
@@ -51,21 +54,15 @@ class IndicatorImportView(GovernanceImportView):
     def render(self, *args: Any, **context: Any) -> HttpResponse:
         confirmed = self.request.POST.get("confirm")
         if confirmed and "form" in context and not confirmed.startswith(f"{self.version} "):
-            self.warnings.insert(0, CHANGED)
+            self.warnings.insert(0, FIGURES_CHANGED)
         return super().render(*args, **context)
 
     @contextmanager
     def lock_figures(self) -> Iterator[None]:
         """Take the write lock, and refuse if a figure was saved while the file was being read."""
-        with chain.write_transaction():
-            if _get_latest_version() != self.version:
-                raise ActionError([ErrorDetail(CHANGED, code="figures_changed")])
+        with transaction.atomic():
+            raise_if_errors(validate_unchanged(self.version))
             yield
-
-
-def _get_latest_version() -> int:
-    """Each change to a reading also saves a version of its indicator."""
-    return Indicator.history.aggregate(latest=Max("history_id", default=0))["latest"]
 
 
 class ReadingsImportView(IndicatorImportView):

@@ -6,6 +6,7 @@ from collections.abc import Callable, Collection
 from dataclasses import dataclass
 
 from django.db import transaction
+from django.db.models import Max
 from django.utils import timezone
 
 from governance.core.ledger import chain
@@ -23,6 +24,11 @@ from governance.models import Indicator, Reading
 from signpost.errors import ErrorDetail
 from signpost.tables.headings import normalise_heading
 from signpost.tables.reader import format_lines
+
+FIGURES_CHANGED = ErrorDetail(
+    "Nothing was saved, because an indicator or figure changed after your preview. Check the preview again.",
+    code="figures_changed",
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,6 +80,17 @@ def import_figures(
     if importer.symbol_lines:
         warn(f"These lines have no figure and are ignored: {format_lines(importer.symbol_lines)}.")
     return saved
+
+
+def get_latest_version() -> int:
+    """Each change to a reading also saves a version of its indicator."""
+    return Indicator.history.aggregate(latest=Max("history_id", default=0))["latest"]
+
+
+def validate_unchanged(version: int) -> list[str]:
+    """Check that no figure was saved since a preview. The write lock lasts until the caller's transaction ends."""
+    with chain.write_transaction():
+        return [] if get_latest_version() == version else [FIGURES_CHANGED]
 
 
 def validate_upload(*, by: Actor) -> list[str]:

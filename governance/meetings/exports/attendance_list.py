@@ -11,8 +11,8 @@ from governance.privacy import retention
 from governance.rules import attendance as attendance_rules
 from governance.rules import exempt_information, quorum
 from signpost.caching.lookups import cache_until_changed
+from signpost.database.erasure import ERASED
 from signpost.dates import format_time
-from signpost.erasure import ERASED
 from signpost.exports.outline import Bullets, Heading, Paragraph, Part, Table
 
 # In order of precedence.

@@ -14,8 +14,8 @@ from governance.models.documents import Edition
 from governance.models.snapshots import Pin
 from governance.models.submissions import CLOSED
 from governance.privacy.hiding.reader import redact_for_reader
+from signpost.database.erasure import ERASED
 from signpost.database.history import History
-from signpost.erasure import ERASED
 
 
 class ConsultationQuerySet(GovernedQuerySet):

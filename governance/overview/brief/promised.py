@@ -14,8 +14,8 @@ from governance.overview.brief.lines import Group, Line, Section, describe_days_
 from governance.overview.brief.reader import Reader
 from governance.rules.attendance import day_of
 from governance.ui.record_urls import get_detail_url
+from signpost.database.erasure import ERASED
 from signpost.dates import format_date
-from signpost.erasure import ERASED
 
 
 class Promise(NamedTuple):

@@ -24,7 +24,7 @@ from governance.privacy.erasure.occurrences import Occurrence, find_occurrences,
 from governance.privacy.erasure.scope import ErasureTarget
 from governance.privacy.hiding.matching import Edit, TextMatcher, normalize_text
 from governance.signals import files_erased
-from signpost.erasure import ERASED
+from signpost.database.erasure import ERASED
 from signpost.errors import ErrorDetail
 
 

@@ -36,7 +36,7 @@ from governance.privacy.hiding.hidden import withheld
 from governance.privacy.hiding.kinds import KINDS
 from governance.privacy.hiding.matching import matchers_for
 from governance.privacy.hiding.reader import unredacted
-from signpost.erasure import ERASED
+from signpost.database.erasure import ERASED
 from signpost.errors import ErrorDetail
 
 Basis = ErasureRequest.Basis

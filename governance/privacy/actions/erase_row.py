@@ -23,7 +23,7 @@ from governance.privacy.hiding.columns import SLUG_COLUMN
 from governance.privacy.hiding.matching import Edit, apply_edits, drop_overlaps
 from governance.privacy.hiding.reader import neutral_slug, unredacted
 from governance.signals import record_changed
-from signpost.erasure import ERASED
+from signpost.database.erasure import ERASED
 
 PAGE_LOG_ACTION = "governance.erase_text"
 _PAGE_PARTS = (Page, Revision, PageLogEntry, Comment, CommentReply)

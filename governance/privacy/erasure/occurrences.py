@@ -12,7 +12,7 @@ from governance.privacy.erasure.cells import Cell
 from governance.privacy.hiding.markup import Passage, Span, read_passages, split_around_tags
 from governance.privacy.hiding.matching import Edit, TextMatcher, read_address, searchable_text, squash
 from governance.privacy.hiding.stored_json import StoredString, iter_strings
-from signpost.erasure import ERASED
+from signpost.database.erasure import ERASED
 
 # JSON keys whose values only code writes, those that hold a slug or a file's name, and those that hold a name.
 _CODE_KEYS = frozenset({"id", "type", "translation_key", "contentpath", "position", "freq", "byday", "code"})

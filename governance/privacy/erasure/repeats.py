@@ -45,7 +45,7 @@ from governance.privacy.hiding.kinds import KINDS
 from governance.privacy.hiding.matching import TextMatcher, matchers_for
 from governance.privacy.hiding.related_rows import repeat_scopes
 from governance.privacy.redaction import report_files
-from signpost.erasure import ERASED
+from signpost.database.erasure import ERASED
 
 
 def find_repeats(taken: ErasureTarget) -> list[ErasureTarget]:

@@ -34,7 +34,7 @@ from governance.privacy.hiding.matching import has_letters, normalize_text
 from governance.privacy.hiding.reader import neutral_slug, unredacted
 from governance.privacy.hiding.versions import versions_of
 from governance.states import EditionState
-from signpost.erasure import ERASED
+from signpost.database.erasure import ERASED
 
 # States in which an edition's text is no longer needed.
 ENDED_STATES = (

@@ -15,7 +15,7 @@ from governance.privacy.erasure.cells import Cell, write_cell
 from governance.privacy.erasure.scope import ENDED_STATES
 from governance.privacy.hiding.matching import normalize_text, searchable_text
 from governance.privacy.hiding.reader import neutral_slug
-from signpost.erasure import ERASED
+from signpost.database.erasure import ERASED
 
 
 def list_pages_to_clear(row: Model, *, is_over: bool) -> list[Model]:

@@ -15,7 +15,7 @@ from governance.privacy.hiding.columns import PUBLIC_TEXT_COLUMNS
 from governance.privacy.hiding.context import unredacted
 from governance.privacy.hiding.related_rows import by_kind
 from governance.privacy.hiding.versions import find_versions
-from signpost.erasure import ERASED
+from signpost.database.erasure import ERASED
 
 
 def find_kept_versions() -> dict[str, str]:

@@ -13,7 +13,7 @@ from django.utils.text import slugify
 from governance.privacy.hiding import markup
 from governance.privacy.hiding.boilerplate import is_boilerplate
 from governance.privacy.hiding.stored_json import iter_strings
-from signpost.erasure import ERASED
+from signpost.database.erasure import ERASED
 from signpost.exports.rich_text import linkify
 
 # Minimum lengths of text, names and document paragraphs that are distinctive enough to search for widely.

@@ -22,7 +22,7 @@ from governance.privacy.hiding.kinds import KINDS
 from governance.privacy.hiding.matching import has_letters
 from governance.privacy.hiding.related_rows import repeat_scopes
 from signpost.blocks.raw_data import map_strings
-from signpost.erasure import ERASED
+from signpost.database.erasure import ERASED
 
 
 class Redactor:

@@ -15,7 +15,7 @@ from governance.privacy.hiding.columns import PUBLIC_TEXT_COLUMNS, SLUG_COLUMN
 from governance.privacy.hiding.hidden import build_short_matchers, scopes, withheld_parts
 from governance.privacy.hiding.matching import TextMatcher
 from governance.privacy.hiding.related_rows import repeat_scopes
-from signpost.erasure import ERASED
+from signpost.database.erasure import ERASED
 
 
 @dataclass(frozen=True, slots=True)

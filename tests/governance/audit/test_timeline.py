@@ -20,8 +20,8 @@ from governance.models import Attendance, LedgerEntry, Person, Seat
 from governance.privacy.actions import erase, rectify
 from governance.privacy.redaction import actions as redaction_actions
 from governance.states import EditionState, MeetingState
+from signpost.database.erasure import ERASED
 from signpost.dates import format_time
-from signpost.erasure import ERASED
 from tests.databases import ROOT
 from tests.factories import governance as making
 

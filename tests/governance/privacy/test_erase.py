@@ -35,7 +35,7 @@ from governance.privacy.actions import dispose, erase
 from governance.privacy.erasure import plan as erasure_plan
 from governance.privacy.hiding.matching import normalize_text
 from governance.privacy.redaction import actions as redaction_actions
-from signpost.erasure import ERASED
+from signpost.database.erasure import ERASED
 from signpost.errors import error_codes
 from tests.errors import raises_code
 from tests.factories import governance as making

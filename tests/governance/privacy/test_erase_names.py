@@ -30,7 +30,7 @@ from governance.privacy.actions import erase
 from governance.privacy.erasure import governed
 from governance.privacy.hiding.reader import as_the_public
 from governance.states import EditionState
-from signpost.erasure import ERASED
+from signpost.database.erasure import ERASED
 from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.factories.governance import BY, LONG_AGO

@@ -147,7 +147,7 @@ def test_confirmation_is_rejected_if_the_listing_changed(editor: Client, swimmin
 
     response = editor.post(url, data)
 
-    assert "Saturday swimming changed after you opened this page" in response.content.decode()
+    assert response.context["form"].has_error("__all__", "edit_conflict")
     assert swimming.confirmations.count() == before
     editor.post(url, form_of(editor, url) | {"role": "Officer"})
     assert swimming.confirmations.count() == before + 1

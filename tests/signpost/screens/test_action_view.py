@@ -99,13 +99,16 @@ def test_a_screen_with_no_model_is_for_administrators(user):
         send(user, view=ActionView.as_view())
 
 
-def test_two_peoples_changes_are_merged(user, contact):
+def test_the_second_person_sees_the_first_ones_change_before_saving(user, contact):
     first = open_form(user)
     second = open_form(user)
 
     send(user, first | {"name": "Transport"})
-    send(user, second | {"hours": "Fridays"})
+    form = send(user, second | {"hours": "Fridays"}).context_data["form"]
 
+    contact.refresh_from_db()
+    assert contact.hours == "Mondays"
+    send(user, {field.name: field.value() or "" for field in form})
     contact.refresh_from_db()
     assert (contact.name, contact.hours) == ("Transport", "Fridays")
 

@@ -1,5 +1,6 @@
 """An editor, who is not under People and has no governance role, takes a draft to the lead officer."""
 
+import re
 from io import BytesIO
 
 import docx
@@ -118,6 +119,7 @@ def test_word_import_ends_on_the_drafts_page(editor, lead, empty_draft):
         preview = client.post(url, {"file": SimpleUploadedFile("draft.docx", file.getvalue())}, follow=True)
 
         choices = {"confirm": preview.context["choices"], "title": TITLE, "summary": "In short."}
+        choices |= dict.fromkeys(re.findall(r'name="(replace_\w+)"', preview.text), "on")
         assert client.post(preview.context["view"].action_url, choices).url == expected
 
 

@@ -28,7 +28,7 @@ from governance.privacy.redaction import actions as redaction_actions
 from governance.privacy.redaction import report_files
 from governance.reports import actions as report_actions
 from governance.reports import briefing_note, formats, inspection_pack
-from signpost.erasure import ERASED
+from signpost.database.erasure import ERASED
 from signpost.exports import letterhead
 from tests import answers
 from tests.errors import raises_code

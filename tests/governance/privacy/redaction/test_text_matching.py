@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from governance.privacy.hiding.matching import TextMatcher, matchers_for, normalize_text
-from signpost.erasure import ERASED
+from signpost.database.erasure import ERASED
 
 SPACES = re.compile(r"\s+")
 TAG = re.compile("</?(p|br|b|a)( [^<>]*)?>")

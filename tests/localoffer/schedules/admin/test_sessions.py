@@ -11,7 +11,7 @@ from django.urls import reverse
 from localoffer.models import Schedule, Service
 from localoffer.schedules.admin.sessions.forms import SessionForm
 from tests.accounts import signed_in
-from tests.localoffer.support.editors import form_of
+from tests.localoffer.support.editors import form_of, read_form
 
 pytestmark = pytest.mark.django_db
 
@@ -112,7 +112,9 @@ def test_saving_keeps_days_that_someone_else_changed(editor):
     url, values = open_listing(editor, {"freq": "WEEKLY", "byday": "SA"})
     Schedule.objects.update(freq="MONTHLY", byday="2SU")
 
-    editor.post(url, values | {"schedules-0-opens_at": "2pm"})
+    refused = editor.post(url, values | {"schedules-0-opens_at": "2pm"})
+    assert Schedule.objects.get().opens_at is None
+    editor.post(url, read_form(refused))
 
     assert Schedule.objects.values_list("freq", "byday", "opens_at").get() == ("MONTHLY", "2SU", time(14))
 

@@ -15,7 +15,7 @@ from governance.privacy.hiding.kinds import KINDS
 from governance.privacy.hiding.reader import redacted
 from governance.states import EditionState
 from search.indexing import outbox
-from signpost.erasure import ERASED
+from signpost.database.erasure import ERASED
 from tests import accounts
 from tests.factories.governance import BY
 
