@@ -3,11 +3,13 @@
 from django.urls import path
 from wagtail import hooks
 
-from cms.integrations.personal_data import actions, admin, matches, past
+from cms.integrations.personal_data import actions, admin, matches, past, writing
+from governance.privacy.actions.erase import AFTER_NAME_ERASURE_HOOK
 from governance.privacy.subject_access import SEARCH_HOOK
 from signpost import features
 
 hooks.register(SEARCH_HOOK, matches.find_matches)
+hooks.register(AFTER_NAME_ERASURE_HOOK, writing.clear_indexes)
 hooks.register("register_log_actions", actions.register_log_actions)
 features.add_tasks(past.get_tasks)
 

@@ -46,6 +46,10 @@ def write_occurrences(occurrences: Collection[Occurrence], by: Person) -> None:
     for model, pk in keys:
         if row := model._base_manager.filter(pk=pk).first():
             _reindex(row)
+    clear_indexes()
+
+
+def clear_indexes() -> None:
     admin_search.compact_index()
     run_after_commit(rebuild_search_index)
 

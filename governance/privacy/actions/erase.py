@@ -8,6 +8,7 @@ from collections.abc import Collection, Iterable, Sequence
 
 from django.db.models import Model, QuerySet
 from django.utils import timezone
+from wagtail import hooks
 
 from governance.core.ledger import chain
 from governance.core.ledger.serializers import subject_of
@@ -40,6 +41,8 @@ from signpost.database.erasure import ERASED
 from signpost.errors import ErrorDetail
 
 Basis = ErasureRequest.Basis
+# Run in the transaction, so that the site can clear the name from its search indexes' word lists.
+AFTER_NAME_ERASURE_HOOK = "after_name_erasure"
 MENTIONS_CHANGED = ErrorDetail(
     "Some of the text changed after you opened this page, so nothing was erased. Check the list again.",
     code="mentions_changed",
@@ -165,6 +168,8 @@ def approve_erasure(
         if row := erasure_scope.row_of(request.subject):
             for version in [row, *erasure_plan.list_other_versions(request, row)]:
                 receipts += apply_erasure.erase_version(request=request, row=version, by=by)
+        for clear_indexes in hooks.get_hooks(AFTER_NAME_ERASURE_HOOK) if agreed else ():
+            clear_indexes()
         leftovers.finish_erasure()
         return receipts
 

@@ -28,7 +28,8 @@ from cms.operations.backup import create
 from cms.redirects.missing.actions import _save_counts
 from governance.audit import integrity
 from governance.bodies.actions import registers
-from governance.models import ErasedFile, Post
+from governance.models import ErasedFile, ErasureRequest, Post
+from governance.privacy.actions.erase import approve_erasure
 from governance.privacy.erasure import leftovers
 from governance.privacy.subject_access import search_by_name
 from tests import accounts
@@ -267,6 +268,21 @@ def test_governed_text_and_its_files_keep_the_two_officer_route(person):
     assert erase_everywhere(NAME, person) == (0, 1)
 
     assert set(before) <= set(dump_rows())
+
+
+def test_two_officers_leave_no_word_of_a_name_in_a_drafts_indexes(person, committed):
+    with committed():
+        draft = approval_rounds.draft(approval_rounds.boards(), f"“{NAME} waited.”").page.specific
+        draft.title = f"What {NAME} needs"
+        draft.save()
+        draft.save_revision()
+    assert any("wagtailsearch" in table for table in find_traces())
+    erase_everywhere(NAME, person)
+
+    with committed():
+        approve_erasure(request=ErasureRequest.objects.get(), by=making.council_officer(Post.MONITORING_OFFICER))
+
+    assert find_traces() == set()
 
 
 def test_a_first_name_starts_unticked_and_leaves_ordinary_words(erase, officer):
