@@ -91,7 +91,11 @@ class ConfirmView(TaskView):
     success_message = "Crisis contacts confirmed."
 
     def get_also_shown(self) -> dict[str, Any]:
-        return {"crisis contacts": CrisisContact.objects.all()}
+        contacts = CrisisContact.objects.all()
+        by_name: dict[str, Any] = {}
+        for contact in contacts:
+            by_name.setdefault(contact.name, []).append(contact)
+        return by_name | {"list of contacts": [contact.name for contact in contacts]}
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         contacts = CrisisContact.objects.select_related("confirmed_by")

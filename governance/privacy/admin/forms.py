@@ -96,7 +96,9 @@ class ApproveErasureForm(BaseActionForm):
         checked = self.fields["checked"]
         checked.label = f"I have checked {what}. {about.get_basis_display()}: {about.reason}"
         row = erasure_scope.row_of(about.subject)
-        if row:
+        if row is None:
+            checked.help_text = "Erasure cannot be undone. Only the highlighted words that are ticked will change."
+        else:
             checked.help_text = format_html("{}. {}", _record_link(row), checked.help_text)
         if row and erasure_scope.is_copy_of_current_draft(row):
             checked.help_text = format_html(

@@ -40,7 +40,9 @@ def erasure_tasks(person: Person) -> Iterator[Task]:
         context = "Mentions of a name" if request.is_for_name else _subject_label(request.subject)
         day = timezone.localdate(request.asked_at)
         # The legal time limit began before the officer entered the request.
-        yield Task(day, title, "Review request", request, context=context, group=Group.URGENT)
+        # A name's request has nothing to read but its mentions.
+        url = reverse("governance_admin:act", args=["erasure", request.pk, "approve"]) if request.is_for_name else ""
+        yield Task(day, title, "Review request", request, url, context=context, group=Group.URGENT)
 
 
 def legal_hold_tasks(person: Person, on: date) -> Iterator[Task]:
