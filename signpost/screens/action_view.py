@@ -186,6 +186,11 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
     def get_breadcrumbs_items(self) -> list[dict[str, str]]:
         return build_breadcrumbs(self.get_page_title(), *self.get_crumbs())
 
+    def _list_typed_texts(self, form: forms.BaseForm) -> list[str]:
+        """Return what was posted in the text areas, so that it is not lost when blocking errors replace the form."""
+        names = [bound.html_name for bound in form if isinstance(bound.field.widget, forms.Textarea)]
+        return [text for name in names if (text := self.request.POST.get(name, "").strip())]
+
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         context: dict[str, Any] = super().get_context_data(**kwargs)
         return {
@@ -194,6 +199,7 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
             "button": self.get_button(),
             # These replace the form even after a POST, because it may show what the user must not see.
             "blocking_errors": self.blocking_errors,
+            "typed_texts": self._list_typed_texts(context["form"]),
             "back_url": self.next_url or self._get_parent_url(),
             **context,
         }

@@ -1,5 +1,6 @@
 """Every admin screen that edits a record refuses to save over an unseen change, and then loses neither."""
 
+import json
 from datetime import date
 from fnmatch import fnmatch
 from itertools import chain, islice
@@ -157,7 +158,9 @@ def get_form(response):
 
 
 def has_stored_values(form):
-    return "seen" in getattr(form, "fields", ()) and form["seen"].value() != "{}"
+    """A name that starts with "=" is something that the page shows, and not an input."""
+    seen = json.loads(form["seen"].value()) if "seen" in getattr(form, "fields", ()) else {}
+    return any(not name.startswith("=") for name in seen)
 
 
 def try_record(pages):

@@ -170,7 +170,9 @@ def test_a_stale_page_does_not_undo_a_corrected_interest(clerk, item, members):
     opened |= {f"{prefix}-kind": Interest.Kind.NOT_STATED, f"{prefix}-nature": ""}
 
     clerk.post(url, opened | {f"{prefix}-left_room": "on"})
-    clerk.post(url, opened | {f"{prefix}-nature": "Works there"})
+    refused = clerk.post(url, opened | {f"{prefix}-nature": "Works there"})
 
     interest = item.interests.current().get()
-    assert (interest.left_room, interest.nature) == (True, "Works there")
+    assert (interest.left_room, interest.nature) == (True, "")
+    assert "Nothing was saved" in refused.text
+    assert "Works there" in refused.text

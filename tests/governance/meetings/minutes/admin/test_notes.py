@@ -98,9 +98,9 @@ def test_a_note_becomes_exempt_with_its_item(cast, clerk, item, is_page_open, tm
 
     make_private(cast, item)
     assert "welcomed" not in read_public(clerk, item)
-    if not is_page_open:
-        form = clerk.get(url).context["form"]
-    clerk.post(url, fill(form))
+    # A page that was already open is refused and redrawn.
+    shown = clerk.post(url, fill(form)) if is_page_open else clerk.get(url)
+    clerk.post(url, fill(shown.context["form"]))
 
     item.refresh_from_db()
     assert item.exempt_note == NOTE
