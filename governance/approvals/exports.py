@@ -288,7 +288,7 @@ def _changes_since_stage_before(report: _Report) -> Iterator[Part]:
 
 
 def _coproduction(report: _Report) -> Iterator[Part]:
-    if report.ground or coproduction_selectors.public_editions().contains(report.edition):
+    if report.ground or coproduction_selectors.reportable_editions().contains(report.edition):
         if report.tally:
             yield from coproduction_exports.summarise(report.tally)
         yield from coproduction_exports.tabulate_answers(report.edition, report.issued_at, report.tally)

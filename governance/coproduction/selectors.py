@@ -135,22 +135,27 @@ def current_themes() -> QuerySet[FeedbackTheme]:
     )
 
 
-def public_editions() -> QuerySet[Edition]:
-    """Return the editions whose record anyone may read.
+def reportable_editions() -> QuerySet[Edition]:
+    """Return the editions that a report may describe.
 
-    The public must already know of the edition, and no board may have taken it in private. They know of it from a
-    consultation, or from a workshop, submission or approval once its document has a public page.
+    The edition has had a workshop, consultation, submission or approval, and no board has taken it in private.
     """
-    has_begun = (
+    is_known = (
         Q(state__in=approval_status.BEGUN)
         | Q(passages__isnull=False)
+        | Q(pk__in=Consultation.objects.public().values("edition"))
         | Q(workshops__state__in=(Workshop.State.PLANNED, Workshop.State.COMPLETED))
     )
+    known = Edition.objects.filter(is_known).values("pk")
+    return Edition.objects.filter(pk__in=known).exclude(passages__submissions__access__in=CLOSED)
+
+
+def public_editions() -> QuerySet[Edition]:
+    """Return the editions whose record is on the website, which needs a consultation or a document's public page."""
     # As a subquery, it would be too deep for older SQLite.
     has_public_page = Q(document__in=list(visibility.public_documents().values_list("pk", flat=True)))
     is_consulted_on = Q(pk__in=Consultation.objects.public().values("edition"))
-    known = Edition.objects.filter((has_begun & has_public_page) | is_consulted_on).values("pk")
-    return Edition.objects.filter(pk__in=known).exclude(passages__submissions__access__in=CLOSED)
+    return reportable_editions().filter(has_public_page | is_consulted_on)
 
 
 def editions_with_public_record() -> QuerySet[Edition]:

@@ -157,7 +157,7 @@ def _get_indicators(as_at: date) -> Item:
 
 def _get_coproduction(as_at: date) -> Item:
     """Date the record by its latest engagement, workshop or consultation."""
-    editions = coproduction_selectors.public_editions()
+    editions = coproduction_selectors.reportable_editions()
     events = (
         (Engagement.objects.filter(edition__in=editions, is_removed=False), "held_on"),
         (public_workshops().filter(edition__in=editions, state=Workshop.State.COMPLETED), "held_on"),

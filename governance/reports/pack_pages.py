@@ -223,7 +223,7 @@ def decisions(title: str, items: Iterable[Decision], as_at: date) -> Outline:
 
 def coproduction(as_at: date) -> Outline:
     """Return the workshops, engagements, consultations and responses for every draft that the public knows of."""
-    editions = coproduction_selectors.public_editions().values("pk")
+    editions = coproduction_selectors.reportable_editions().values("pk")
     consulted = Consultation.objects.public().values("edition")
     parts: list[Part] = []
     known = list(Edition.objects.filter(Q(pk__in=editions) | Q(pk__in=consulted)))

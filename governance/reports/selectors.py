@@ -214,7 +214,7 @@ def national_documents(year: PlanYear, as_at: date) -> QuerySet[NationalDocument
 
 def drafts(document: Document, as_at: date) -> list[Edition]:
     """Return the document's publicly known editions that were not in force yet, unless they have been abandoned."""
-    editions = coproduction_selectors.public_editions().filter(document=document)
+    editions = coproduction_selectors.reportable_editions().filter(document=document)
     editions = editions.exclude(state__in=(EditionState.WITHDRAWN, EditionState.REJECTED))
     return [
         edition for edition in editions if not approval_status.has_begun(edition, as_at) and not edition.was_overtaken

@@ -3,7 +3,7 @@
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.coproduction.selectors import public_editions
+from governance.coproduction.selectors import reportable_editions
 from governance.models import AgendaItem, Basis, Submission, SubmittedUpdate
 from governance.models.submissions import OPEN_STATES
 from governance.overview.brief.lines import Group, Line, Section
@@ -58,7 +58,7 @@ def _list_drafts(reader: Reader) -> list[Line]:
     if _sees_agenda(reader):
         submitted = submitted.filter(state=SubmissionState.PROPOSED)
     if not reader.is_officer:
-        submitted = submitted.filter(passage__edition__in=public_editions())
+        submitted = submitted.filter(passage__edition__in=reportable_editions())
     lines = []
     for submission in submitted.select_related("passage__edition__document").order_by("submitted_at"):
         edition = submission.passage.edition
