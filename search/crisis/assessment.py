@@ -125,8 +125,12 @@ def _build_calm_line(text: str) -> Urgent:
     words = analysis.plain(text)
     named = next((contact for contact in contacts() if contact.phone and contact.slug in words), None)
     # One word, such as "CAMHS", says nothing of how they feel. Clauses are slow to read, and the line has one number.
-    dangers = find_dangers(text, by_clause=False) if len(words) > 1 else ()
-    return Urgent(TITLE, contacts(), detect_themes(text), dangers, level=Level.POSSIBLE, named_contact=named)
+    is_one_word = len(words) <= 1
+    dangers = () if is_one_word else find_dangers(text, by_clause=False)
+    themes = detect_themes(text)
+    return Urgent(
+        TITLE, contacts(), themes, dangers, level=Level.POSSIBLE, named_contact=named, is_one_word=is_one_word
+    )
 
 
 def _build_panel(text: str) -> Urgent:

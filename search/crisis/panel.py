@@ -41,6 +41,7 @@ class Urgent:
     is_about_behaviour: bool = False
     level: Level = Level.EMERGENCY
     named_contact: Contact | None = None  # a helpline that the message asks for
+    is_one_word: bool = False  # such as "CAMHS", which looks for a service, so the results stay close
     is_only_a_vote: bool = False  # of the classifiers, with no other sign, so the panel has fewer links
 
     @property
