@@ -26,7 +26,7 @@ def list_board_indicators(board_ids: Collection[int], main_plan: PlanYear | None
 
 def find_officers_indicators(redactor: OfficerRedactor) -> frozenset[int] | None:
     """Return the IDs of the indicators whose private figures an admin user may read, or None for all."""
-    if redactor.reads_every_figure:
+    if redactor.bodies is None or redactor.reads_every_figure:
         return None
     return _find_members_indicators(redactor.user.pk, redactor.bodies, timezone.localdate())
 

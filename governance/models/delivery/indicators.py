@@ -77,7 +77,7 @@ class Indicator(HidesPrivateFigures, Ledgered):
 
     history = History()
 
-    objects = IndicatorManager()  # type: ignore[misc]  # django-stubs forbids what Django allows
+    objects = IndicatorManager()  # type: ignore[misc,assignment]  # django-stubs forbids what Django allows
 
     class Meta:
         ordering = ["title", "pk"]

@@ -551,7 +551,7 @@ def test_update_can_be_removed(client: Client, editor_user: User) -> None:
 
 def test_landing_page_shows_the_latest_update(client: Client, editor_user: User) -> None:
     create_home_page()
-    publish_response(create_comment("Nothing came of this yet."), editor_user)
+    publish_response(create_comment("The times on the page are wrong."), editor_user)
     assert "You said, we did" not in text(parse_html(client.get("/local-offer/")).main)
     comment = publish_response(create_comment(), editor_user)
     respond.record_change(comment=comment, changed="The times are right now.", changed_address=LISTING, by=editor_user)

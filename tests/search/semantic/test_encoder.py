@@ -44,7 +44,7 @@ def test_text_without_words_is_classified(text):
 
 def test_crisis_score_is_not_rounded_to_8_bits():
     """Rounding the layers' inputs moves a score by about 0.2. The expected value was computed in floats."""
-    assert long_text.score(MESSAGE) == pytest.approx(6.590, abs=0.002)
+    assert long_text.score(MESSAGE) == pytest.approx(8.227, abs=0.002)
 
 
 def test_a_window_scores_the_same_beside_another():

@@ -186,7 +186,7 @@ def test_matches_are_returned_as_typed(text):
     typed = f"{text} ANN\n LEE‑Smith; {text}"
 
     assert [typed[start:end] for start, end in copy.find(typed)] == ["ANN\n LEE‑Smith"]
-    assert copy.find_in(text) == []
+    assert copy.find(text) == []
 
 
 def test_name_masking_respects_word_boundaries():
