@@ -1,13 +1,12 @@
 """The form for apologies."""
 
-import json
 
 import pytest
 from django.urls import reverse
 
 from governance.audit import integrity
 from governance.meetings.actions import apologies
-from governance.meetings.admin.attendance.forms import ApologiesForm, attendance_forms
+from governance.meetings.admin.attendance.forms import attendance_forms
 from governance.ui.meeting_steps import Step, get_step_url
 from tests.governance.support import officers
 
@@ -37,10 +36,12 @@ def test_apologies_can_be_withdrawn_and_prefill_attendance(cast, clerk, meeting,
     assert integrity.verify().is_whole
 
 
-def test_concurrent_apologies_keep_every_tick(meeting, members):
-    seen = json.dumps({"members": [str(members[2].pk)]})  # someone else has since unticked this member
+def test_apologies_that_meet_a_colleagues_are_refused(cast, clerk, meeting, members):
+    url = reverse("governance_admin:act", args=["meeting", meeting.pk, "apologies"])
+    seen = clerk.get(url).context["form"]["seen"].value()
+    apologies.record_apologies(meeting=meeting, members=[members[1]], by=cast.clerk)
 
-    form = ApologiesForm({"seen": seen, "members": [members[0].pk, members[2].pk]}, about=meeting)
+    refused = clerk.post(url, {"seen": seen, "members": [members[0].pk]})
 
-    assert form.is_valid()
-    assert list(form.cleaned_data["members"]) == [members[0]]
+    assert "Nothing was saved" in refused.text
+    assert [row["state"].value() for row in attendance_forms(meeting)] == ["", "apologies", ""]
