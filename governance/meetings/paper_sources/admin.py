@@ -96,7 +96,7 @@ class ReviewView(GovernanceActionView):
 
 
 def get_tasks(officer: Officer) -> Iterator[Task]:
-    if not officer.clerked:
+    if not (officer.clerked and selectors.has_private_sources()):
         return
     to_review = selectors.find_papers_to_review()
     own = [paper for paper in to_review if paper.meeting.body in officer.clerked]

@@ -7,6 +7,7 @@ from django.utils.text import get_text_list
 
 from governance.meetings import papers
 from governance.models import CLOSED, Paper, PaperSource, Submission
+from signpost.caching.lookups import cache_until_changed
 from signpost.errors import ErrorDetail
 
 SourcesByPaper = dict[Paper, list[PaperSource]]
@@ -22,6 +23,11 @@ def list_private_sources() -> QuerySet[PaperSource]:
         | Q(forecast__is_private=True)
     )
     return PaperSource.objects.filter(is_private, is_reviewed=False).order_by("paper", "pk")
+
+
+@cache_until_changed
+def has_private_sources() -> bool:
+    return list_private_sources().exists()
 
 
 def find_papers_to_review() -> SourcesByPaper:

@@ -1,6 +1,5 @@
 """The form for apologies."""
 
-
 import pytest
 from django.urls import reverse
 
