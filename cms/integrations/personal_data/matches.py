@@ -55,8 +55,11 @@ def _build_match(record: Record, mentions: list[Mention], name: str) -> SearchMa
         return SearchMatch(subject, kind, entered, "This record has the name.", removal=mentions[0].advice)
     quotes: dict[str, str] = {}
     for mention in mentions:
-        texts = [occurrence.paragraph for occurrence in mention.occurrences]
-        for text in map(str, mention.versions) if isinstance(mention, ContactMention) else texts:
+        if isinstance(mention, ContactMention):
+            texts = [str(version) for version in mention.versions]
+        else:
+            texts = [occurrence.paragraph for occurrence in mention.occurrences]
+        for text in texts:
             quotes.setdefault(text, f"{mention.where}: “{text}”")
     says = f"{record.title}: {'; '.join(quotes.values())}".removesuffix(": ")
     if all(mention.advice for mention in mentions):

@@ -168,8 +168,9 @@ def approve_erasure(
         if row := erasure_scope.row_of(request.subject):
             for version in [row, *erasure_plan.list_other_versions(request, row)]:
                 receipts += apply_erasure.erase_version(request=request, row=version, by=by)
-        for clear_indexes in hooks.get_hooks(AFTER_NAME_ERASURE_HOOK) if agreed else ():
-            clear_indexes()
+        if agreed:
+            for clear_indexes in hooks.get_hooks(AFTER_NAME_ERASURE_HOOK):
+                clear_indexes()
         leftovers.finish_erasure()
         return receipts
 

@@ -155,8 +155,10 @@ def find_by_subject(matchers: Sequence[TextMatcher]) -> list[tuple[str, Occurren
 
 def give_neutral_slug(occurrence: Occurrence, row: Model) -> Occurrence:
     """A governed slug or page address is replaced by one such as `edition-3`, which is unique."""
-    is_slug = occurrence.form is Form.SLUG and occurrence.key not in ("file", "filename")
-    return occurrence.with_slug(neutral_slug(row.edition if isinstance(row, Pin) else row)) if is_slug else occurrence
+    if occurrence.form is not Form.SLUG or occurrence.key in ("file", "filename"):
+        return occurrence
+    owner = row.edition if isinstance(row, Pin) else row
+    return occurrence.with_slug(neutral_slug(owner))
 
 
 @unredacted()
