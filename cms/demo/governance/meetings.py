@@ -66,6 +66,7 @@ DISCUSSIONS = (
     "<li>asked that families be told what support they can get while they wait</li>"
     "<li>sought assurance that the proposals could be funded</li></ul>",
 )
+FORUM_UPDATE = "Update from the parent carer forum"
 HOW_TO_ATTEND = (
     "Meetings are open to the public. Contact us at least 2 days before if you need step-free access, a hearing loop "
     "or an interpreter."
@@ -171,9 +172,7 @@ def _prepare_next_meeting(board: Body, clerk: Person, today: date) -> None:
     )
     agenda.list_item(meeting=meeting, title="Apologies and declarations of interest", by=clerk)
     agenda.list_item(meeting=meeting, title="Minutes", by=clerk)
-    agenda.list_item(
-        meeting=meeting, title="Update from the parent carer forum", purpose=AgendaItem.Purpose.DISCUSS, by=clerk
-    )
+    agenda.list_item(meeting=meeting, title=FORUM_UPDATE, purpose=AgendaItem.Purpose.DISCUSS, by=clerk)
     papers.publish_papers(meeting=meeting, by=clerk)
     meeting = meeting_dates.correct_meeting(
         meeting=meeting,

@@ -2,10 +2,12 @@
 
 from datetime import date
 
-from cms.demo.governance.steps import BOARD, COMMAND, SCRUTINY, get_body
-from governance.models import BoardReport, Document, Indicator
+from cms.demo.governance import meetings
+from cms.demo.governance.steps import BOARD, COMMAND, SCRUTINY, get_body, get_person
+from governance.meetings.actions import papers
+from governance.models import AgendaItem, BoardReport, Document, Indicator
 from governance.reports import briefing_note, selectors
-from governance.reports.actions import edit_paragraph, save_report
+from governance.reports.actions import attach_outline, edit_paragraph, save_report
 
 NOTE_DATE = date(2025, 3, 13)
 AUTHOR = {
@@ -84,6 +86,16 @@ def load(today: date) -> None:
         if addition := ADDITIONS.get(paragraph.label):
             text = paragraph.text.replace(". ", f". {addition} ", 1)
             edit_paragraph(report=note, paragraph=paragraph, text=text, by=COMMAND)
+    _send_to_board(note)
+
+
+def _send_to_board(note: BoardReport) -> None:
+    """Make the note a public paper, so that making one of its indicators private asks the clerk about it."""
+    clerk = get_person("clerk")
+    item = AgendaItem.objects.get(meeting__body=get_body(BOARD), title=meetings.FORUM_UPDATE)
+    outline = briefing_note.build(note, NOTE_DATE)
+    attach_outline(outline=outline, title=f"Briefing note: {note.title}", agenda_item=item, by=clerk)
+    papers.publish_papers(meeting=item.meeting, by=clerk)
 
 
 def _ids(*slugs: str) -> list[int]:
