@@ -21,19 +21,21 @@ class EditionPage(GovernedPage):
 
     parent_page_types = ["cms.StrategiesPage"]
     subpage_types: list[str] = []
-    pinned_fields = ("title", "summary", "body")
+    pinned_fields = ("title", "summary", "cover", "body")
     pinned_schema = 1
     # As on `BasePage`.
     summary_field = "summary"
     is_article = True
 
     summary = models.TextField(blank=True, help_text="Summarise the document in two or three plain sentences.")
+    cover = ContentField("cms.blocks.CoverBlock", blank=True, help_text="Add a picture and your partners’ logos.")
     body = ContentField("cms.blocks.GovernedStreamBlock", blank=True)
 
     content_panels = [
         *GovernedPage.content_panels,
         WordImportPanel(),
         FieldPanel("summary", help_text="Say what it means for families, in two or three plain sentences."),
+        FieldPanel("cover", heading="Cover (optional)"),
         FieldPanel("body"),
     ]
 

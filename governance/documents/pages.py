@@ -205,7 +205,9 @@ class GovernedPage(Page):
         return snapshot_html.insert_images(self.readable_html(), sources)
 
     def _render(self) -> tuple[str, dict[str, bytes]]:
-        parts = (self._readable(name) for name in self.pinned_fields if name != "title")
+        # An empty cover adds no line, so that a text has the same HTML as in snapshots that predate covers.
+        unwritten = ("title",) if getattr(self, "cover", None) else ("title", "cover")
+        parts = (self._readable(name) for name in self.pinned_fields if name not in unwritten)
         return snapshot_html.extract_images("\n".join(parts))
 
     def _images(self) -> list[serializers.Attachment]:
