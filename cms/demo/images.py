@@ -1,4 +1,4 @@
-"""Images for the demo's pages and documents. Those in data/images are PNG copies of the listings' scenes."""
+"""Images for the demo's pages and documents. data/images has copies of the listings' scenes, and invented logos."""
 
 from io import BytesIO
 from typing import Any
@@ -18,6 +18,10 @@ ILLUSTRATIONS = {
     "bus": (FOLDER / "guides/bus.png", "A parent and child wait beside a yellow school bus."),
     "meeting": (_SCENES / "meeting.png", "Three people talk at a table."),
     "music": (_SCENES / "music.png", "Three children with a drum, under colourful musical notes."),
+    "portrait": (_SCENES / "portrait.png", "A drawing of a smiling woman with long dark hair."),
+    "forum": (_SCENES / "forum.png", "Parent Carer Forum"),
+    "youth": (_SCENES / "youth.png", "Youth Voice"),
+    "health": (_SCENES / "health.png", "Local Health Partners"),
 }
 
 

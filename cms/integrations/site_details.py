@@ -32,7 +32,7 @@ def _get_letterhead(request: HttpRequest | None) -> Letterhead:
     template = site.word_template.path if site.word_template else ""
     site.fill_main_contact()
     contact = " or ".join(filter(None, (site.contact_email, site.contact_phone)))
-    return Letterhead(_get_name(site), mark, template, _read_logo(site), contact)
+    return Letterhead(_get_name(site), mark, template, _read_logo(site), contact, site.theme_colour)
 
 
 def _get_name(site: SiteSettings) -> str:

@@ -42,6 +42,7 @@ CACHED_VIEWS = frozenset(
         "governance:decision",
         "governance:decisions",
         "governance:document",
+        "governance:document-history",
         "governance:documents",
         "governance:edition",
         "governance:forward-plan",

@@ -27,6 +27,7 @@ from cms.templating.metadata import page_metadata
 from cms.translations import selectors as translations
 from governance.coproduction.consultations.public import open_consultations
 from governance.core.files import snapshot_html
+from governance.documents.public.layout import lay_out_draft
 from governance.lib import action_statuses
 from governance.overview import public as governance_sections
 from governance.ui.public import glossary
@@ -196,6 +197,7 @@ def environment(**options: Any) -> Environment:
         "services_that_help": get_listings_for_guide,
         "snapshot_html": snapshot_html.with_linked_images,
         "snapshot_attachments": snapshot_html.list_attachments,
+        "lay_out_draft": lay_out_draft,
         "with_contents": snapshot_html.with_contents,
     }
     env.globals.update(template_globals)

@@ -4,11 +4,10 @@ import json
 from dataclasses import replace
 from typing import Any
 
-import nh3
 from django.template.loader import render_to_string
 from django.urls import reverse
 from django.utils import timezone
-from django.utils.html import format_html, linebreaks
+from django.utils.html import format_html
 
 from governance.core.files import snapshot_html
 from governance.corrections.approved_text import selectors as correction_selectors
@@ -21,7 +20,7 @@ from governance.privacy.hiding.reader import stored_value
 from governance.privacy.redaction import permissions as redaction_permissions
 from governance.states import EditionState
 from signpost.dates import format_date
-from signpost.exports.outline import CONTROL_ATTRIBUTE, GENERATED, Outline
+from signpost.exports.outline import CONTROL_ATTRIBUTE, GENERATED, Cover, Outline
 from signpost.exports.page_text import prepare_text
 
 
@@ -35,7 +34,7 @@ def for_public(public: document_selectors.PublicEdition) -> Outline | None:
     """Return the approved text, or None if there is none that the public may read."""
     if public.pin is None or public.pin.is_withheld:
         return None
-    return _build_outline(public.pin, _describe_public(public))
+    return replace(_build_outline(public.pin, _describe_public(public)), cover=_build_cover(public.edition, public))
 
 
 def for_officer(edition: Edition) -> Outline | None:
@@ -45,14 +44,16 @@ def for_officer(edition: Edition) -> Outline | None:
     if pin is None:
         return None
     status = edition.standing_on(timezone.localdate())
+    public = document_selectors.public_edition(edition) if approved else None
     if approved:
-        public = document_selectors.public_edition(edition)
         status = _describe_public(public) if public else f"{_describe_version(approved)} {status}"
     elif edition.state in (EditionState.DRAFTING, *approval_status.BEGUN):
         status = "Submitted version, not approved."
     else:
         status = f"Submitted version. {status}"
-    return replace(_build_outline(pin, status), marking=get_marking(edition.page_id))
+    return replace(
+        _build_outline(pin, status), marking=get_marking(edition.page_id), cover=_build_cover(edition, public)
+    )
 
 
 def for_submission(submission: Submission) -> Outline:
@@ -63,6 +64,10 @@ def for_submission(submission: Submission) -> Outline:
     parts = (*outline.parts, formatting.fingerprint(pin))
     marking = formatting.NOT_FOR_PUBLICATION if submission.access in CLOSED else ""
     return replace(outline, parts=parts, marking=marking)
+
+
+def _build_cover(edition: Edition, public: document_selectors.PublicEdition | None) -> Cover:
+    return Cover(edition.period_in_full, public.approval if public else "")
 
 
 def _describe_version(adopted: Pin | None) -> str:
@@ -104,5 +109,4 @@ def _mark_parts(html: str, content: dict[str, Any]) -> str:
         opening = sef_snapshot.HEADING
     if opening and (start := html.rfind(opening)) >= 0:
         html = f'{html[:start]}<div {CONTROL_ATTRIBUTE}="{GENERATED}">{html[start:]}</div>'
-    summary = nh3.clean(linebreaks(content.get("summary") or "", autoescape=True))
-    return f'<div class="summary">{summary}</div>{html[len(summary) :]}' if html.startswith(summary) else html
+    return snapshot_html.mark_summary(html)

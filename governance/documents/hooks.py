@@ -10,6 +10,7 @@ from governance.documents import attachments, permissions
 from governance.documents.admin import actions, history, home_tasks, page_editor, progress, saved_drafts, start, views
 from governance.documents.admin.page_button import edition_button
 from governance.documents.admin.registers import ReviewRegisterViewSet
+from governance.documents.public import history as public_history
 from governance.documents.public import versions
 from governance.documents.public import views as public_views
 from governance.ui import site
@@ -63,6 +64,10 @@ features.admin_urls.add(path("drafts/", include((_DRAFT_URLS, "drafts"))))
 site.public_urls.add(
     path("strategies/", public_views.documents, name="documents"),
     path("strategies/<slug:document>/", public_views.document, name="document"),
+    path("strategies/<slug:document>/versions-and-approval/", public_history.document_history, name="document-history"),
+    path(
+        "strategies/<slug:document>/<slug:edition>/approval/", public_history.edition_approval, name="edition-approval"
+    ),
     path("strategies/<slug:document>/<slug:edition>/", public_views.edition, name="edition"),
     path(
         "strategies/<slug:document>/<slug:edition>/download.<slug:form>", public_views.download, name="edition-download"

@@ -11,7 +11,7 @@ from governance.documents import approval_status
 from governance.documents.amendments import ENDED
 from governance.models import CLOSED, Decision, Document, Edition, Passage, Pin, Submission
 from governance.models.decisions.decision import DecisionQuerySet
-from governance.states import EditionState, Outcome
+from governance.states import GRANTING, EditionState, Outcome
 from signpost.caching.lookups import cache_until_changed
 
 
@@ -55,6 +55,21 @@ class PublicEdition:
     def standing(self) -> str:
         """The edition's status as a sentence."""
         return self.edition.standing_on(self.on)
+
+    @property
+    def approval(self) -> str:
+        """A sentence for each board's last word on the text, such as “Approved by the Cabinet, 4 June 2026.”"""
+        latest = {}
+        for decision in self.decisions:
+            is_resolution = decision.original.kind == Decision.Kind.RESOLUTION and not decision.is_text_correction
+            if is_resolution and decision.is_settled and decision.outcome in GRANTING and not decision.taken_back:
+                latest[decision.body_id] = decision
+        return " ".join(_describe_approval(decision) for decision in latest.values())
+
+
+def _describe_approval(decision: Decision) -> str:
+    when = f", {decision.date_text}" if decision.date_text else ""
+    return f"{decision.get_outcome_display()} by the {decision.body_name}{when}."
 
 
 def documents(on: date | None = None) -> list[DocumentOverview]:

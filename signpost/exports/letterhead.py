@@ -23,6 +23,8 @@ class Letterhead:
     logo: bytes = b""
     # The site's public email address and phone number.
     contact: str = ""
+    # The council's colour, which is dark enough for white text.
+    colour: str = "#0b4f5c"
 
     @property
     def logo_url(self) -> str:

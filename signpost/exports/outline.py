@@ -89,6 +89,15 @@ Sources: TypeAlias = frozenset[tuple[str, int]]
 
 
 @dataclass(frozen=True, slots=True)
+class Cover:
+    """The facts on a publication's cover, other than those in its text."""
+
+    period: str
+    # Who approved it, and when.
+    approval: str
+
+
+@dataclass(frozen=True, slots=True)
 class Outline:
     """A printable document. `standing` is its status, such as “Draft, not yet confirmed”."""
 
@@ -105,6 +114,8 @@ class Outline:
     identifier: str = ""
     # What it draws on that could later be made private. They are recorded if it becomes an agenda paper.
     sources: Sources = frozenset()
+    # Makes its PDF a publication, with a cover and contents. Its only part is then a `PinnedText`.
+    cover: Cover | None = None
 
     @property
     def full_title(self) -> str:
@@ -142,7 +153,7 @@ def map_text(node: Any, transform: Callable[[str], str]) -> Any:
             return transform(node)
         case tuple():
             return tuple(map_text(child, transform) for child in node)
-        case int() | bytes() | frozenset():
+        case int() | bytes() | frozenset() | None:
             return node
     return replace(node, **{field.name: map_text(getattr(node, field.name), transform) for field in fields(node)})
 

@@ -7,6 +7,7 @@ import threading
 from functools import cache
 from pathlib import Path
 
+from bs4 import BeautifulSoup
 from django.conf import settings
 from django.template.loader import render_to_string
 from PIL import ImageFile
@@ -14,8 +15,9 @@ from weasyprint import CSS, HTML, Document
 from weasyprint.text.fonts import FontConfiguration
 from weasyprint.urls import URLFetcher
 
+from signpost.exports.cover import take_cover
 from signpost.exports.letterhead import Letterhead
-from signpost.exports.outline import Outline
+from signpost.exports.outline import Outline, PinnedText
 from signpost.exports.wide_tables import fit_tables
 from signpost.resources import package_path
 
@@ -23,6 +25,7 @@ from signpost.resources import package_path
 ImageFile.LOAD_TRUNCATED_IMAGES = False
 
 STYLE = package_path("signpost.exports", "print.css")
+PUBLICATION_STYLE = package_path("signpost.exports", "publication.css")
 _FETCHER = URLFetcher(allowed_protocols={"data"})
 _thread = threading.local()
 
@@ -33,7 +36,11 @@ def render(outline: Outline, letterhead: Letterhead) -> bytes:
 
 def typeset(outline: Outline, letterhead: Letterhead, *extra_styles: Path) -> Document:
     """Lay out the pages. Only data URLs are allowed, so nothing is fetched."""
-    html: str = render_to_string("exports/standalone.html", {"outline": outline, "letterhead": letterhead})
+    if outline.cover:
+        html = _render_publication(outline, letterhead)
+        extra_styles = (PUBLICATION_STYLE, *extra_styles)
+    else:
+        html = render_to_string("exports/standalone.html", {"outline": outline, "letterhead": letterhead})
     # WeasyPrint would log the whole of a picture that has no alt text, even from an exempt draft.
     html = re.sub(r'(<img [^>]*alt=)""', r'\1"Picture with no description"', html)
     styles = [_read_style(path) for path in (STYLE, *extra_styles)]
@@ -43,6 +50,19 @@ def typeset(outline: Outline, letterhead: Letterhead, *extra_styles: Path) -> Do
         return source.render(stylesheets=styles, font_config=_get_fonts())
 
     return fit_tables(html, lay_out)
+
+
+def _render_publication(outline: Outline, letterhead: Letterhead) -> str:
+    (text,) = outline.parts
+    assert isinstance(text, PinnedText)
+    soup = BeautifulSoup(text.html, "html.parser")
+    cover = take_cover(soup)
+    contents = []
+    for number, heading in enumerate(soup.find_all("h2"), 1):
+        anchor = heading.attrs.setdefault("id", f"section-{number}")
+        contents.append((heading.get_text(), anchor))
+    context = {"outline": outline, "letterhead": letterhead, "cover": cover, "contents": contents, "body": str(soup)}
+    return render_to_string("exports/publication.html", context)
 
 
 @cache

@@ -5,6 +5,7 @@ and marked as such. Later dates are relative to the load date.
 """
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date, time, timedelta
 from typing import Any
 
@@ -17,7 +18,7 @@ from cms.demo.governance.boards import COUNCIL, add_joiner_and_leaver, create_bo
 from cms.demo.governance.plans import annual
 from cms.demo.governance.steps import COMMAND, INVENTED, LONDON, get_person, moment, schedule_meeting
 from cms.demo.governance.texts import Text, read_text
-from cms.demo.images import image_block
+from cms.demo.images import illustration, image_block
 from cms.models import ActionPlanPage, StrategiesPage, StrategyPage
 from governance.approvals.actions import adopt, default_route, historic, submit
 from governance.approvals.prior_approvals.actions import accept_document, add_document
@@ -55,6 +56,7 @@ from signpost.exports.outline import Outline, Paragraph
 
 PAPER = "Briefing note to the Education and Children’s Services Scrutiny Board (2), 13 March 2025"
 PLAN_ROUTE = "Board, then Health and Wellbeing Board"
+PARTNERS = ("forum", "youth", "health")
 LATE_PAPERS = "The young people’s forum needed more time to comment, and the chair agreed to wait."
 
 
@@ -234,7 +236,7 @@ def _load_interim_strategy(document: Document, today: date) -> None:
         edition = _create_draft(
             document,
             StrategyPage,
-            read_text("interim_strategy"),
+            _designed_strategy(),
             slug="interim",
             title="Interim SEND Strategy",
             period=f"{first.year} to {ends_on.year}",
@@ -246,6 +248,24 @@ def _load_interim_strategy(document: Document, today: date) -> None:
         "It keeps the priorities that families helped to choose. Every group will be asked about the next strategy."
     )
     approve_edition(edition, first, engagement_reason=reason)
+
+
+def _designed_strategy() -> Text:
+    """Return the strategy in force with its cover, its foreword's portrait, a picture and a chart."""
+    text = read_text("interim_strategy")
+    body = text.body
+    foreword = next(block for block in body if block["type"] == "foreword")
+    foreword["value"]["portrait"] = illustration("portrait").pk
+    weekends = body.index({"type": "heading", "value": "At weekends and in the holidays"})
+    body.insert(weekends + 1, image_block("swimming"))
+    adulthood = body.index({"type": "heading", "value": "Becoming an adult"})
+    indicator = Indicator.objects.get(slug="supported-internships")
+    body.insert(adulthood + 2, {"type": "indicator_chart", "value": {"indicator": str(indicator.pk)}})
+    picture = illustration("park")
+    cover = [{"type": "picture", "value": {"image": picture.pk, "alt": picture.description}}]
+    for logo in map(illustration, PARTNERS):
+        cover.append({"type": "logo", "value": {"image": logo.pk, "name": logo.description}})
+    return replace(text, cover=cover)
 
 
 def approve_edition(edition: Edition, first: date, engagement_reason: str = "") -> None:
@@ -344,7 +364,13 @@ def _create_draft(
     """Create an edition and its page, written by the lead officer."""
     author = get_person("lead")
     page = page_type(
-        title=title, slug=f"{document.slug}-{slug}", summary=text.summary, body=text.body, live=False, owner=author.user
+        title=title,
+        slug=f"{document.slug}-{slug}",
+        summary=text.summary,
+        cover=text.cover,
+        body=text.body,
+        live=False,
+        owner=author.user,
     )
     StrategiesPage.objects.get().add_child(instance=page)
     page.save_revision(user=author.user)

@@ -2,7 +2,7 @@
 documents with their appendices.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 import yaml
@@ -41,10 +41,11 @@ Priority 6. Expanding transition pathways into adulthood – focus supported int
 
 @dataclass(frozen=True, slots=True)
 class Text:
-    """A governed page's summary, and its body as StreamField data."""
+    """A governed page's summary, and its body and cover as StreamField data."""
 
     summary: str
     body: list[dict[str, Any]]
+    cover: list[dict[str, Any]] = field(default_factory=list)
 
     @property
     def priorities(self) -> list[dict[str, str]]:

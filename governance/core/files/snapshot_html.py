@@ -28,6 +28,8 @@ _IMG = re.compile(r"<img\b[^>]*>")
 _DATA_URL = re.compile(r"data:(image/png|image/jpeg);base64,(.+)")
 _PLACEHOLDER = re.compile(r'<span data-image="([0-9a-f]{64})" class="([^"]*)">(?:Image: )?(.*?)</span>', re.DOTALL)
 _TABLE = re.compile(r'(<div class="scrolls"[^>]*>\s*)?<table>.*?</table>', re.DOTALL)
+# A snapshot starts with the summary's paragraphs, a blank line apart. Without a summary, it starts with a line break.
+_SUMMARY = re.compile(r'(<p( dir="rtl")?>.*?</p>(\n\n(?=<p>))?)*')
 _HEADING = re.compile(r'<h2( dir="rtl")?>(.*?)</h2>', re.DOTALL)
 
 
@@ -101,6 +103,11 @@ def list_attachments(pin: Pin) -> list[PinnedFile]:
     """Return the snapshot's files other than the images shown in its text."""
     images = _image_hashes(stored_value(pin, "html"))  # including any that are hidden from this reader
     return [file for file in pin.files.all() if file.sha256 not in images or f"#file-{file.sha256}" in pin.html]
+
+
+def mark_summary(markup: str) -> str:
+    """Put the summary in an element of its own, because a snapshot's HTML does not set it apart from the body."""
+    return _SUMMARY.sub(r'<div class="summary">\g<0></div>', markup, count=1)
 
 
 def with_contents(markup: str) -> tuple[SafeString, list[Heading]]:

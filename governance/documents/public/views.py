@@ -3,12 +3,9 @@
 from django.db.models import prefetch_related_objects
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
-from django.utils import timezone
 from django.views.decorators.http import require_safe
 
-from governance.approvals import public as route_steps
 from governance.approvals.prior_approvals import selectors as prior_approvals
-from governance.coproduction import selectors as coproduction_selectors
 from governance.coproduction.consultations.public import open_consultations
 from governance.core.files import storage
 from governance.core.ledger import visibility
@@ -16,13 +13,12 @@ from governance.corrections.approved_text import selectors as correction_selecto
 from governance.documents import approval_status
 from governance.documents import exports as edition_export
 from governance.documents import selectors as document_selectors
-from governance.documents.extracts import find_extracts
 from governance.documents.public import presenters
-from governance.documents.public.versions import load_versions
+from governance.documents.public.layout import load_layout
 from governance.evidence import changes as evidence_changes
 from governance.evidence import selectors as evidence_selectors
 from governance.models import Document, Edition, KeptFile, PinnedFile
-from governance.plan.public.links import list_edition_plans, load_delivery
+from governance.plan.public.links import list_edition_plans
 from governance.privacy.redaction import report_files
 from governance.states import EditionState
 from governance.ui.public.slugs import get_by_slug
@@ -43,25 +39,17 @@ def documents(request: HttpRequest) -> HttpResponse:
 
 @require_safe
 def document(request: HttpRequest, document: str) -> HttpResponse:
-    """Show a document's current, past and pending editions. Return 404 if it has only drafts or private submissions."""
-    found = get_by_slug(document, visibility.public_documents())
-    prefetch_related_objects([found], "editions")
-    overview = document_selectors.get_document_overview(found)
-    (entry,) = presenters.build_pages([overview])
-    coproduced = list(coproduction_selectors.editions_with_public_record().filter(document=found).order_by("-pk"))
-    coproduced.sort(key=lambda version: version != overview.in_force)  # next to the text that the page quotes
-    current = [overview.in_force, *(version for version, _ in entry.routes)]
+    """Show the version in force, or else the latest public draft. Return 404 if nothing about it is public."""
+    entry = _load_entry(get_by_slug(document, visibility.public_documents()))
+    in_force = entry.overview.in_force
+    if in_force and (public := document_selectors.public_edition(in_force)):
+        return _render_edition(request, public, entry)
     context = {
         "entry": entry,
-        "delivery": load_delivery(found.pk, overview.on) if overview.in_force else None,
-        "extracts": find_extracts(entry.text.pin.html) if entry.text and entry.is_strategy else None,
-        "consultations": open_consultations.list_for_document(found.pk),
-        "coproduced": coproduced,
-        "changes": {version: presenters.list_changes(version) for version in coproduced if version in current},
-        "text_versions": {version: load_versions(version.pk, timezone.localdate()) for version, _ in entry.routes},
-        "assumptions": {version: document_selectors.assumption(version) for version in overview.on_its_route},
+        "layout": load_layout(entry.draft.pin.pk, entry.overview.on, is_in_force=False) if entry.draft else None,
+        "consultations": open_consultations.list_for_document(entry.overview.document.pk),
     }
-    return render(request, "governance/documents/document.html", context)
+    return render(request, "governance/documents/unapproved.html", context)
 
 
 @require_safe
@@ -71,23 +59,36 @@ def edition(request: HttpRequest, document: str, edition: str) -> HttpResponse:
     public = document_selectors.public_edition(found)
     if public is None:
         return _redirect_if_once_public(found)
-    route = route_steps.get_route_steps(public.edition, public)
-    kind = None if public.edition.is_withheld else public.edition.document.kind
-    prior = prior_approvals.find_accepted(public.edition)
+    return _render_edition(request, public, _load_entry(found.document) if public.is_in_force else None)
+
+
+def _load_entry(document: Document) -> presenters.DocumentPage:
+    prefetch_related_objects([document], "editions")
+    (entry,) = presenters.build_pages([document_selectors.get_document_overview(document)])
+    return entry
+
+
+def _render_edition(
+    request: HttpRequest, public: document_selectors.PublicEdition, entry: presenters.DocumentPage | None
+) -> HttpResponse:
+    """Pass `entry` for the version in force, whose page also leads to the drafts that would replace it."""
+    shown = public.edition
+    kind = None if shown.is_withheld else shown.document.kind
+    prior = prior_approvals.find_accepted(shown)
     context = {
+        "public": public,
+        "entry": entry,
+        "layout": load_layout(public.pin.pk, public.on, is_in_force=public.is_in_force) if public.pin else None,
         "prior": prior,
         "has_file": prior and prior_approvals.is_available(prior.file),
-        "public": public,
-        "route": route,
         "plans": list_edition_plans(public),
-        "text_versions": load_versions(found.pk, timezone.localdate()) if public.pin else [],
+        "consultations": open_consultations.list_for_document(shown.document_id) if entry else [],
         "corrections": correction_selectors.list_corrections(public.pin),
         "formats": available_formats(),
-        "has_coproduction": coproduction_selectors.has_public_record(public.edition),
-        "findings": evidence_selectors.list_findings(public.edition) if kind == Document.Kind.JSNA else (),
-        "finding_changes": evidence_changes.compare_findings(public.edition) if kind == Document.Kind.JSNA else None,
-        "ratings": evidence_changes.compare_public_ratings(public.edition) if kind == Document.Kind.SEF else None,
-        "judgements": evidence_selectors.get_judgement_summary(public.edition) if kind == Document.Kind.SEF else None,
+        "findings": evidence_selectors.list_findings(shown) if kind == Document.Kind.JSNA else (),
+        "finding_changes": evidence_changes.compare_findings(shown) if kind == Document.Kind.JSNA else None,
+        "ratings": evidence_changes.compare_public_ratings(shown) if kind == Document.Kind.SEF else None,
+        "judgements": evidence_selectors.get_judgement_summary(shown) if kind == Document.Kind.SEF else None,
     }
     return render(request, "governance/documents/edition.html", context)
 

@@ -6,6 +6,8 @@ from datetime import date
 from governance.documents.selectors import PublicEdition
 from governance.models import Document, PlanYear, Priority
 from governance.plan import selectors
+from governance.plan.progress import PriorityProgress
+from governance.plan.public.presenters import Overview
 from governance.plan.strategy import section_key
 from governance.ui.public.cache import cache_as_public
 
@@ -15,20 +17,21 @@ class Delivery:
     """The public plans that deliver a document, main plan first, and their priorities."""
 
     plans: list[PlanYear]
-    priorities: list[Priority]
+    priorities: list[PriorityProgress]
 
-    def matched_to(self, title: str) -> list[Priority]:
-        """Return the priorities that deliver the strategy's section with this title."""
+    def matched_to(self, title: str) -> list[tuple[Priority, Overview]]:
+        """Return the priorities that deliver the strategy's section with this title, with their progress."""
         key = section_key(title)
-        return [priority for priority in self.priorities if priority.strategy_section == key]
+        matched = [progress for progress in self.priorities if progress.priority.strategy_section == key]
+        return [(progress.priority, Overview(progress.actions, ())) for progress in matched]
 
 
 @cache_as_public
 def load_delivery(document_id: int, today: date) -> Delivery:
     linked = [year for year in selectors.list_years() if _delivers(year, document_id)]
     plans = selectors.current_years(today, years=selectors.approved_years(today, years=linked))
-    priorities = [priority for year in plans for priority in selectors.priorities(year) if not priority.is_withheld]
-    return Delivery(plans, priorities)
+    priorities = [progress for year in plans for progress in selectors.priorities_with_latest_progress(year)]
+    return Delivery(plans, [progress for progress in priorities if not progress.priority.is_withheld])
 
 
 def list_edition_plans(public: PublicEdition) -> list[PlanYear]:
