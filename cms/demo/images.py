@@ -33,13 +33,6 @@ def illustration(name: str) -> Image:
     return image
 
 
-def easy_read_picture(name: str, sentence: str) -> Image:
-    """Add the picture that was drawn for an easy read sentence to the image library."""
-    content = BytesIO(package_path("cms.demo", f"data/easy-read/{name}.png").read_bytes())
-    title = f"Easy read: {name.replace('-', ' ')}"
-    return Image.objects.create(title=title, description=sentence, file=ImageFile(content, name=f"{name}.png"))
-
-
 def image_block(name: str, caption: str = "") -> dict[str, Any]:
     """Return the raw data of an image block that shows the illustration `name`."""
     image = illustration(name)

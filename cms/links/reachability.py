@@ -9,7 +9,6 @@ from wagtail.models import Page, get_page_models
 from cms.links.sources import iter_sources
 from cms.models import HomePage, StandardPage
 from cms.templating.navigation import footer_links, header_links
-from governance.core.ledger.visibility import public_documents
 from localoffer.models import GuideIndexPage, GuidePage, KeyGuide
 from localoffer.taxonomy.listed_pages import get_listed_pages
 from signpost.blocks.link_targets import find_page_id, split_own_url
@@ -43,7 +42,7 @@ def _iter_entry_points(request: HttpRequest, tree: PageTree) -> Iterator[int | N
         yield _find_page(link.href)
     yield _find_page(_CONTACT_URL)
     yield from HomePage.objects.values_list("start_page", flat=True)
-    yield from StandardPage.objects.filter(version_of__in=public_documents()).values_list("pk", flat=True)
+    yield from StandardPage.objects.exclude(edition=None).values_list("pk", flat=True)
     if tree.get_public(GuideIndexPage):
         yield from (guide.pk for guide in tree.get_public(GuidePage))
         yield from (page.pk for page in get_listed_pages())

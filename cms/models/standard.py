@@ -9,8 +9,12 @@ from django.http import HttpRequest
 from django.urls import Resolver404, resolve
 from wagtail.admin.panels import FieldPanel, MultiFieldPanel
 from wagtail.models import Page
+from wagtail.models.pages import PagePermissionTester
 
 from cms.models.legal import LegalDetailsBlock
+from cms.translations.versions.panels import VersionPanel
+from cms.translations.versions.permissions import VersionPermissions, is_hidden
+from governance.privacy.hiding.reader import current_officer
 from localoffer.feedback.page_names import find_public_page
 from localoffer.models import Service
 from localoffer.privacy.masking import get_text_masker
@@ -106,20 +110,30 @@ class StandardPage(BasePage):
         default=False,
         help_text="For pages about danger or abuse. Also adds an “Exit this page” button.",
     )
+    # The next three say what an Easy Read or translation is of. They are not drafted, so they have their own screen.
+    edition = models.ForeignKey(
+        "governance.Edition",
+        verbose_name="document version",
+        null=True,
+        blank=True,
+        editable=False,
+        on_delete=models.PROTECT,
+        related_name="+",
+    )
+    # Set in place of `edition` while an editor has yet to say which of this document's editions it is.
     version_of = models.ForeignKey(
         "governance.Document",
         verbose_name="document",
         null=True,
         blank=True,
+        editable=False,
         on_delete=models.PROTECT,
         related_name="+",
-        help_text="This page is labelled as not the approved text. It links to the document, which links back.",
     )
-    is_easy_read = models.BooleanField(
-        "easy read version", default=False, help_text="Leave unticked if this page is a translation of the document."
-    )
+    is_easy_read = models.BooleanField("easy read version", default=False, editable=False)
 
     content_panels = [
+        VersionPanel(),
         *Page.content_panels,
         WordImportPanel(),
         FieldPanel("introduction"),
@@ -129,19 +143,32 @@ class StandardPage(BasePage):
             heading="How families find this page",
         ),
         MultiFieldPanel([FieldPanel("shows_contacts"), FieldPanel("is_about_danger")], heading="Above the main text"),
-        MultiFieldPanel(
-            [FieldPanel("version_of"), FieldPanel("is_easy_read")],
-            heading="Translation or easy read version of a strategy or plan",
-            classname="collapsed",
-        ),
     ]
 
     class Meta:
         verbose_name = "standard page"
 
+    @property
+    def is_document_version(self) -> bool:
+        """Whether it is an Easy Read or a translation of a strategy or plan."""
+        return bool(self.edition_id or self.version_of_id)
+
+    def permissions_for_user(self, user: Any) -> PagePermissionTester:
+        return VersionPermissions(user, self) if self.edition_id else super().permissions_for_user(user)
+
+    def get_admin_display_title(self) -> str:
+        """Hide the title, which repeats its edition's, from users who may not know of that."""
+        officer = current_officer()
+        if officer and self.edition and is_hidden(self.edition, officer.user):
+            return "Private"
+        return str(super().get_admin_display_title())
+
     def with_content_json(self, content: dict[str, Any]) -> "StandardPage":
-        """Load a revision, replacing a topic that has since been merged."""
+        """Load a revision, keeping the page's edition and replacing a topic that has since been merged."""
         page: StandardPage = super().with_content_json(content)
+        page.edition_id = self.edition_id
+        page.version_of_id = self.version_of_id
+        page.is_easy_read = self.is_easy_read
         if page.topic:
             page.topic = page.topic.current
         return page

@@ -3,6 +3,7 @@ from collections.abc import Callable
 from cms.links.actions import index_links
 from cms.repairs import (
     crisis_contacts,
+    easy_reads,
     erasures,
     facilities,
     indicators,
@@ -32,6 +33,7 @@ _REPAIRS: tuple[Callable[[], object], ...] = (
     synonyms.upgrade_synonyms,
     review_dates.set_missing_review_dates,  # before the safety advice, which changes the date of publication
     safety_advice.correct_safety_advice,
+    easy_reads.link_to_editions,
     index_links,
     erasures.request_missed_versions,
     indicators.set_default_questions,

@@ -25,6 +25,7 @@ from cms.templating.components import render_cached
 from cms.templating.linkify import linkify_contacts
 from cms.templating.metadata import page_metadata
 from cms.translations import selectors as translations
+from cms.translations.versions.presenters import build_version_label
 from governance.coproduction.consultations.public import open_consultations
 from governance.core.files import snapshot_html
 from governance.lib import action_statuses
@@ -152,7 +153,7 @@ def environment(**options: Any) -> Environment:
         "pages_by_language": translations.pages_by_language,
         "interpreter_line": get_interpreter_line,
         "document_versions": translations.document_versions,
-        "is_public_document": translations.is_public_document,
+        "version_label": build_version_label,
         "page_metadata": page_metadata,
         "my_list": _context_my_list,
         "result_card": render_card,

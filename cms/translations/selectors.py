@@ -7,13 +7,13 @@ from django.conf import settings
 from django.db import DatabaseError
 from django.http import HttpRequest
 from django.urls import reverse
+from django.utils.text import capfirst
 from django.utils.translation import get_language_info
 from wagtail.models import Page
 from wagtail.query import PageQuerySet
 
 from cms.models import StandardPage
-from governance.core.ledger import visibility
-from governance.models import Document
+from governance.models import Edition
 from search.lib.language_codes import ENGLISH, from_locale
 from signpost.caching.dependencies import depend_on_result
 from signpost.caching.lookups import cache_until_changed
@@ -42,6 +42,14 @@ class Version:
     language: Language
     url: str
     full_url: str
+
+    @property
+    def label(self) -> str:
+        """A short name for an edition's Easy Read or translation, such as “Easy Read” or “Polski”."""
+        if self.language.code == ENGLISH:
+            return "Easy Read" if self.page.is_easy_read else self.page.title
+        name = capfirst(self.language.own_name)
+        return f"{name} (Easy Read)" if self.page.is_easy_read else name
 
 
 def is_english(page: Page) -> bool:
@@ -123,12 +131,11 @@ def _is_published(node: PageNode) -> bool:
     return node.live and not node.alias_of_id and not get_page_tree().is_restricted(node)
 
 
-def document_versions(document: Document, request: HttpRequest | None) -> list[Version]:
-    return _versions(_public(StandardPage.objects.filter(version_of=document)), request)
-
-
-def is_public_document(document: Document) -> bool:
-    return visibility.public_documents().filter(pk=document.pk).exists()
+def document_versions(edition: Edition | int, request: HttpRequest | None) -> list[Version]:
+    """Return an edition's public Easy Reads, and then its translations."""
+    pages = _public(StandardPage.objects.filter(edition=edition)).defer_streamfields()
+    versions = _versions(pages, request)
+    return sorted(versions, key=lambda version: (not version.page.is_easy_read, version.language.name))
 
 
 def public_translations() -> PageQuerySet:

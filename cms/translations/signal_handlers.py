@@ -4,19 +4,23 @@ from typing import Any
 
 from django.conf import settings
 from django.core.exceptions import PermissionDenied
+from django.db import transaction
 from django.db.models import Model
 from django.db.models.signals import post_save, pre_save
 from wagtail.models import GroupPagePermission, Locale
 
 from cms.models import HomePage, StrategiesPage
 from cms.translations.selectors import is_english
+from cms.translations.versions.publishing import take_down_private_versions
 from governance.documents.pages import GovernedPage
+from governance.models import LedgerEntry
 
 
 def connect() -> None:
     pre_save.connect(_refuse_governed_translation)
     pre_save.connect(_keep_english_locale, sender=Locale)
     post_save.connect(_copy_home_permissions, sender=HomePage)
+    post_save.connect(_check_versions_after_commit, sender=LedgerEntry)
 
 
 def _refuse_governed_translation(instance: Model, raw: bool, **kwargs: Any) -> None:
@@ -36,3 +40,8 @@ def _copy_home_permissions(instance: HomePage, created: bool, raw: bool, **kwarg
     if created and instance.alias_of_id and not raw:
         for grant in GroupPagePermission.objects.filter(page=instance.alias_of_id):
             GroupPagePermission.objects.get_or_create(group=grant.group, page=instance, permission=grant.permission)
+
+
+def _check_versions_after_commit(**kwargs: Any) -> None:
+    """Every change that can make a text private writes a ledger entry, sometimes before the change is complete."""
+    transaction.on_commit(take_down_private_versions, robust=True)

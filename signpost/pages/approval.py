@@ -25,7 +25,7 @@ def has_publish_permission(page: Page, user: Any) -> bool:
     return bool(PagePermissionTester(user, page).can_publish())
 
 
-class _ApprovalPermissions(BasePagePermissions):
+class ApprovalPermissions(BasePagePermissions):
     """Stop everyone, including superusers, from publishing directly. Taking a page down needs no approval."""
 
     def can_publish(self) -> bool:
@@ -51,7 +51,7 @@ class PageApprovalMixin:
     """For every page type that boards do not approve."""
 
     def permissions_for_user(self, user: Any) -> PagePermissionTester:
-        return _ApprovalPermissions(user, self)
+        return ApprovalPermissions(user, self)
 
     @property
     def has_workflow(self) -> bool:

@@ -1,0 +1,97 @@
+"""Find out whether the public can read an edition, and what an Easy Read or translation must say about it."""
+
+from dataclasses import dataclass
+from datetime import date
+from enum import StrEnum
+
+from django.urls import reverse
+from django.utils import timezone
+
+from governance.documents.selectors import DocumentOverview, get_document_overview
+from governance.models import Consultation, Decision, Edition, Paper
+from governance.states import EditionState
+from governance.ui.public.cache import cache_as_public
+
+
+class Stage(StrEnum):
+    DRAFT = "draft"
+    DROPPED = "dropped"
+    NOT_STARTED = "not_started"
+    CURRENT = "current"
+    REPLACED = "replaced"
+    ENDED = "ended"
+
+
+_STAGES_BEFORE_FORCE = {
+    EditionState.DRAFTING: Stage.DRAFT,
+    EditionState.IN_GOVERNANCE: Stage.DRAFT,
+    EditionState.ADOPTED: Stage.NOT_STARTED,
+}
+
+
+@dataclass(frozen=True, slots=True)
+class PublicText:
+    """An edition as the public sees it. `url` is where they read its text."""
+
+    title: str
+    url: str
+    stage: Stage
+    document_url: str
+    in_force_id: int | None
+
+
+def find_public_text(edition_id: int) -> PublicText | None:
+    """Return None unless the edition has come into force, or a consultation, paper or decision shows its text."""
+    return _load_public_text(edition_id, timezone.localdate())
+
+
+@cache_as_public
+def _load_public_text(edition_id: int, today: date) -> PublicText | None:
+    edition = Edition.objects.select_related("document").filter(pk=edition_id).first()
+    if edition is None or edition.is_withheld or edition.document.is_withheld:
+        return None
+    overview = get_document_overview(edition.document, today)
+    url = _find_url(edition, overview)
+    if not url:
+        return None
+    return PublicText(
+        title=edition.title,
+        url=url,
+        stage=_get_stage(edition, overview),
+        document_url=edition.document.get_absolute_url(),
+        in_force_id=overview.in_force.pk if overview.in_force else None,
+    )
+
+
+def _find_url(edition: Edition, overview: DocumentOverview) -> str:
+    access = overview.readings.get(edition.pk)
+    if access is None or not access.is_public:
+        return _find_draft_url(edition)
+    if access.pin and access.pin.is_withheld:
+        return ""
+    return edition.get_absolute_url()
+
+
+def _find_draft_url(edition: Edition) -> str:
+    """Return the page with the newest public snapshot. If several show it, the last here has the least else on it."""
+    papers = Paper.objects.public().filter(pin__edition=edition)
+    consultations = Consultation.objects.public().filter(edition=edition)
+    decisions = Decision.objects.open().exclude_replaced().exclude_voided().filter(pin__edition=edition)
+    shown = [
+        *((paper, reverse("governance:paper", args=[paper.meeting_id, paper.number])) for paper in papers),
+        *((consultation, consultation.get_absolute_url()) for consultation in consultations),
+        *((decision, reverse("governance:decision-text", args=[decision.pk])) for decision in decisions),
+    ]
+    urls = {row.pin_id: url for row, url in shown if not row.is_withheld}
+    for pin in edition.pins.filter(pk__in=urls).order_by("-pinned_at", "-pk"):
+        if not pin.is_withheld:
+            return urls[pin.pk]
+    return ""
+
+
+def _get_stage(edition: Edition, overview: DocumentOverview) -> Stage:
+    if edition == overview.in_force:
+        return Stage.ENDED if edition.has_ended(overview.on) else Stage.CURRENT
+    if edition in overview.before:
+        return Stage.REPLACED if overview.in_force else Stage.ENDED
+    return _STAGES_BEFORE_FORCE.get(EditionState(edition.state), Stage.DROPPED)
