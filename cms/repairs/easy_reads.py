@@ -10,7 +10,7 @@ from cms.translations.versions.publishing import take_down_private_versions
 from governance.models import Document, Edition
 
 
-@run_once("repair:easy-read-editions")
+@run_once("easy-read-editions")
 def link_to_editions() -> None:
     """Link a page only if it can be about no other edition. Editors have a task to choose for the rest."""
     for page in StandardPage.objects.filter(edition=None).select_related("latest_revision"):

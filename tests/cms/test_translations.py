@@ -209,14 +209,15 @@ def test_a_governed_document_has_no_easy_read_block():
 @pytest.mark.slow
 def test_an_easy_read_version_is_labelled_and_linked_both_ways(client, home, settings, tmp_path, monkeypatch):
     settings.MEDIA_ROOT = tmp_path
-    document = governed_page.adopted_then_edited().edition.document
+    edition = governed_page.adopted_then_edited().edition
+    document = edition.document
     monkeypatch.setattr(demo, "STRATEGY_SLUG", document.slug)
     demo.load()
 
     page = read(client, "/easy-read-strategy/")
 
     assert "not the approved text" in page.main.text
-    assert page.main.find(href=document.get_absolute_url())
+    assert page.main.find(href=edition.get_absolute_url())
     assert (
         len({picture["src"] for picture in page.select(".easy-read__row img")})
         == len(page.select(".easy-read__row p"))

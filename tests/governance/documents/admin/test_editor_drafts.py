@@ -173,7 +173,7 @@ def test_exempt_draft_is_hidden_from_its_editor(cast, editor, user, draft):
     assert editor.get(progress(draft)).url == "/admin/"
     assert TITLE not in editor.get("/admin/").text + editor.get(f"{START}?page={draft.page_id}").text
     assert draft.document not in editor.get(START).context["form"].fields["document"].queryset
-    assert editor.post(reverse("add-document-version", args=[draft.document_id])).status_code == 404
+    assert editor.post(reverse("add-document-version", args=[draft.pk])).status_code == 404
     with raises_code(ActionError, "document_private"):
         actions.start_draft(document=draft.document, title="Next", period="2040", by=user)
 
@@ -181,7 +181,7 @@ def test_exempt_draft_is_hidden_from_its_editor(cast, editor, user, draft):
 def test_other_roles_are_refused(draft, details):
     moderator = accounts.signed_in("Moderator")
 
-    for url in (START, progress(draft), reverse("add-document-version", args=[draft.document_id])):
+    for url in (START, progress(draft), reverse("add-document-version", args=[draft.pk])):
         assert moderator.get(url).url == "/admin/"
         assert moderator.post(url, details).url == "/admin/"
 
@@ -203,15 +203,15 @@ def test_stranded_page_does_not_block_a_draft_with_its_slug(stranded, empty_draf
     assert empty_draft.page_id != stranded.pk
 
 
-@pytest.mark.parametrize(("version", "label"), [("easy-read", "an easy read version"), ("pl", "a translation")])
+@pytest.mark.parametrize(("version", "label"), [("easy-read", "an Easy Read version"), ("pl", "a translation")])
 def test_editor_adds_another_version(cast, client, editor, draft, version, label):
     approval_rounds.adopt(cast, draft)
-    url = reverse("add-document-version", args=[draft.document_id])
+    url = reverse("add-document-version", args=[draft.pk])
     assert url in editor.get(reverse("wagtailadmin_pages:edit", args=[draft.page_id])).text
 
     response = editor.post(url, {"version": version})
 
-    added = StandardPage.objects.get(version_of=draft.document, live=False)
+    added = StandardPage.objects.get(edition=draft, live=False)
     assert editor.get(response.url).status_code == 200
     added.latest_revision.publish()
     assert label in client.get(added.url).text

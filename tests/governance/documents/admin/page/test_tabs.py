@@ -49,11 +49,12 @@ def test_each_tab_has_the_sections_whose_anchors_open_it(cast, lead, edition):
         assert [name for name in each.sections if f'id="{name}-section"' not in html] == []
 
 
-def test_an_edition_in_force_offers_easy_read_to_those_who_can_add_it(cast, lead, edition):
+def test_an_edition_in_force_offers_easy_read_to_those_who_can_add_it(cast, clerk, lead, edition):
     approval_rounds.adopt(cast, edition)
-    url = reverse("add-document-version", args=[edition.document_id])
-    assert url not in lead.get(page(edition)).text
-
-    cast.lead.user.groups.add(Group.objects.get(name="Editor"))
-
+    url = reverse("add-document-version", args=[edition.pk])
     assert url in lead.get(page(edition)).text
+    assert url not in clerk.get(page(edition)).text
+
+    cast.clerk.user.groups.add(Group.objects.get(name="Editor"))
+
+    assert url in clerk.get(page(edition)).text
