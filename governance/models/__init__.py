@@ -64,7 +64,7 @@ from governance.models.ledger import LedgerEntry, LedgerPayload
 from governance.models.meetings import AgendaItem, Apology, Attendance, Interest, Meeting, Minutes, Paper
 from governance.models.packs import PackLayout
 from governance.models.paper_sources import PaperSource
-from governance.models.snapshots import Pin, PinAuthor, PinnedFile, TextCorrection
+from governance.models.snapshots import Pin, PinAuthor, PinnedFile, StoredPriority, TextCorrection
 from governance.models.submissions import CLOSED, OPEN_STATES, Access, Appendix, Basis, CoverNote, Submission
 from governance.models.withholding import RetentionRule, Withholding
 from governance.models.work_programme import Implication, ImplicationType, MeetingAction, PlannedDecision, WorkItem

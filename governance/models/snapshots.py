@@ -78,6 +78,21 @@ class PinnedFile(AppendOnly):
         return self.name
 
 
+class StoredPriority(models.Model):
+    """A priority of a snapshot that has it in ordinary text. Read it through `documents.priorities`, which redacts."""
+
+    pin = models.ForeignKey(Pin, on_delete=models.PROTECT, related_name="stored_priorities")
+    title = models.TextField()
+    text = models.TextField(blank=True)
+
+    class Meta:
+        ordering = ["pk"]
+        verbose_name_plural = "stored priorities"
+
+    def __str__(self) -> str:
+        return f"A priority of snapshot {self.pin_id}"
+
+
 class TextCorrection(Ledgered):
     """A correction to an approved text. Once a second officer accepts it, `pin` replaces the snapshot that it amends."""
 

@@ -6,12 +6,14 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import date
 
+from django.db.models import prefetch_related_objects
+
 from governance.core.files.snapshot_html import with_contents
 from governance.core.ledger import visibility
 from governance.core.ledger.serializers import subject_of
-from governance.documents.extracts import find_extracts
+from governance.documents.priorities import list_priorities
 from governance.documents.selectors import load_overviews
-from governance.models import Document, Priority
+from governance.models import Document, Pin, Priority
 from governance.privacy.hiding.reader import as_the_public
 
 
@@ -46,10 +48,11 @@ def list_public_strategies(document_ids: Collection[int], on: date | None = None
     with as_the_public():
         documents = Document.objects.filter(pk__in=document_ids).prefetch_related("editions")
         overviews = load_overviews([document for document in documents if not document.is_withheld], on)
+    prefetch_related_objects([overview.text for overview in overviews if overview.text], "stored_priorities")
     strategies = []
     for overview in overviews:
         if overview.in_force is not None:
-            titles = _list_titles(overview.text.html) if overview.text else []
+            titles = _list_titles(overview.text) if overview.text else []
             strategies.append(PublicStrategy(overview.document, {section_key(title): title for title in titles}))
     return strategies
 
@@ -68,8 +71,8 @@ def choose_public_titles(priorities: Collection[Priority], strategy: PublicStrat
     return titles
 
 
-def _list_titles(markup: str) -> list[str]:
-    if priorities := find_extracts(markup).priorities:
+def _list_titles(pin: Pin) -> list[str]:
+    if priorities := list_priorities(pin):
         return [priority.title for priority in priorities]
-    _, headings = with_contents(markup)
+    _, headings = with_contents(pin.html)
     return [heading.text for heading in headings if heading.text.strip()]

@@ -103,6 +103,8 @@ UNPROTECTED |= {"PackLayout"}
 UNPROTECTED |= {"PendingErasure", "ErasedFile"}
 # Links from a generated paper to its sources: a clerk's choice is recorded against the paper.
 UNPROTECTED |= {"PaperSource"}
+# Copies of words in a snapshot, which is in the ledger.
+UNPROTECTED |= {"StoredPriority"}
 # Notes that an email was sent.
 UNPROTECTED |= {"ConfirmationRequest"}
 # Bulk data: each import or edit is recorded in the ledger against the indicator.

@@ -92,6 +92,7 @@ RULES = (
         "cms.FileText.* cms.KeptFileText.* governance.PackLayout.* wagtailimages.Rendition.*",
         "A file’s text and thumbnails go with the file, and a pack’s layout with the pack.",
     ),
+    Rule(Action.REBUILD, "governance.StoredPriority.*", "These go when their words are erased from their snapshot."),
     Rule(Action.RESTRICT, "localoffer.SafeguardingAlert.*", _ASK_A_MODERATOR),
     Rule(
         Action.RESTRICT,

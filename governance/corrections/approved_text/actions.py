@@ -5,7 +5,7 @@ from django.utils import timezone
 from governance.core.ledger import chain, corrections
 from governance.core.permissions import validate_document_lead
 from governance.corrections.approved_text import emails, permissions, preview, selectors
-from governance.documents import approval_status, draft_diff, publishing
+from governance.documents import approval_status, draft_diff, priorities, publishing
 from governance.documents.actions import snapshots
 from governance.evidence.actions import restore_judgements
 from governance.exceptions import ActionError, raise_if_errors
@@ -44,6 +44,7 @@ def send_correction(*, edition: Edition, reason: str, by: Person) -> TextCorrect
                 return earlier
             withdraw_correction(correction=earlier, by=by)
         pin = snapshots.pin_edition(edition=edition, by=by, amends=current, html=draft.html)
+        priorities.copy_to_correction(approved=current, corrected=pin)
         checkers = permissions.list_checkers(pin)
         if not checkers:
             raise ActionError([_NO_CHECKER])

@@ -16,7 +16,7 @@ from governance.corrections.approved_text import selectors as correction_selecto
 from governance.documents import approval_status
 from governance.documents import exports as edition_export
 from governance.documents import selectors as document_selectors
-from governance.documents.extracts import find_extracts
+from governance.documents.priorities import list_priorities
 from governance.documents.public import presenters
 from governance.documents.public.versions import load_versions
 from governance.evidence import changes as evidence_changes
@@ -54,7 +54,7 @@ def document(request: HttpRequest, document: str) -> HttpResponse:
     context = {
         "entry": entry,
         "delivery": load_delivery(found.pk, overview.on) if overview.in_force else None,
-        "extracts": find_extracts(entry.text.pin.html) if entry.text and entry.is_strategy else None,
+        "extracts": {"priorities": list_priorities(entry.text.pin)} if entry.text and entry.is_strategy else None,
         "consultations": open_consultations.list_for_document(found.pk),
         "coproduced": coproduced,
         "changes": {version: presenters.list_changes(version) for version in coproduced if version in current},

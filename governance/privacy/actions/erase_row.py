@@ -15,6 +15,7 @@ from governance.core.ledger import chain, erasure_triggers
 from governance.core.ledger import registry as ledger_registry
 from governance.core.ledger.actors import actor_reference, declare_actor
 from governance.core.ledger.serializers import serialize_row, subject_of
+from governance.documents.priorities import delete_erased_priorities
 from governance.models import Decision, Edition, Erasure, ErasureRequest, LedgerEntry, LedgerPayload, Person, Pin, Risk
 from governance.models.bodies import new_salt
 from governance.privacy.erasure import wagtail_copies
@@ -64,6 +65,8 @@ def erase_from_row(
             setattr(row, SLUG_COLUMN, neutral_slug(row))
             chain.save_with_entry(row, action=f"{row._meta.model_name}.readdressed", by=by)
         payload = {"row": serialize_row(row)}
+    if isinstance(row, Pin):
+        delete_erased_priorities(row)
     chain.append(actor=actor_reference(by), action=f"{row._meta.model_name}.erased", subject=subject, payload=payload)
     _announce(row, edits, by)
     return receipt

@@ -627,6 +627,10 @@ _WITHOUT_ENTRIES = (
     Kind("ErasedFile", _FREE, never_public={"path": "for the worker"}),
     # Links only. A clerk's choice is recorded against the paper.
     Kind("PaperSource", _FREE),
+    # Copies of a snapshot's words, which erasing those words deletes.
+    Kind(
+        "StoredPriority", _FREE, never_public=dict.fromkeys(("title", "text"), "shown only while its snapshot has it")
+    ),
     # Page counts only.
     Kind("PackLayout", _FREE, never_public={"volume": "a code"}),
     # A Wagtail workflow task, recreated whenever it is missing.

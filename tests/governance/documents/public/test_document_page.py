@@ -4,9 +4,7 @@ import pytest
 from bs4 import BeautifulSoup
 from django.urls import resolve
 
-from cms.models import StrategyPage
 from governance.coproduction import actions as coproduction
-from governance.documents.extracts import find_extracts
 from governance.models import Post, Withholding
 from governance.privacy.redaction.actions import withhold
 from governance.ui.public.glossary import find_terms
@@ -110,13 +108,6 @@ def test_each_change_is_under_the_text_that_it_changed(client, cast):
     changes = [(each.text, each.find_previous("h3").text) for each in page.select(".warm-card h4")]
     assert changes == [("Clubs", "Changes to the current version"), ("Buses", "Changes to the draft")]
     assert f"“{pending.title}”, which is not approved yet" in page.text
-
-
-@pytest.mark.parametrize("paragraphs", [[], ["One."], ["One.", "Two."]])
-def test_a_cover_page_is_not_mistaken_for_the_summary(paragraphs):
-    page = StrategyPage(summary="\n\n".join(paragraphs), body=[{"type": "paragraph", "value": "<p>Version 3</p>"}])
-
-    assert find_extracts(page.readable_html()).introduction == paragraphs
 
 
 @pytest.mark.parametrize(("path", "terms"), [("/decisions/1/", ["Call-in, called in", "Quorate"]), ("/contact/", [])])
