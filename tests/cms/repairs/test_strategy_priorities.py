@@ -2,7 +2,7 @@
 
 import pytest
 
-from governance.documents.extracts import find_extracts
+from cms.repairs.strategy_priorities import find_extracts
 
 LIST = "<ul><li>Early help</li><li>Work</li></ul>"
 HEADINGS = "<h3>Priority 1: Early help</h3><p>Text.</p><h3>Priority 2 – Work</h3>"
