@@ -13,6 +13,7 @@ from cms.repairs import (
     review_dates,
     safety_advice,
     session_details,
+    strategy_priorities,
     synonyms,
     term_names,
 )
@@ -38,6 +39,7 @@ _REPAIRS: tuple[Callable[[], object], ...] = (
     indicators.stop_judging_appeals,
     indicators.mark_provisional_figures,
     job_names.rename_jobs,
+    strategy_priorities.store_guessed_priorities,
 )
 
 

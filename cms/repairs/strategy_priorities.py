@@ -1,15 +1,21 @@
-"""Quote what a strategy means for families, and its priorities.
-
-They come from the snapshot's HTML, because that is what redaction applies to. Nothing is quoted when it is unclear.
-"""
+"""Store the priorities that releases up to 8 guessed from a strategy's text, so that plans keep their links to them."""
 
 import re
-from dataclasses import dataclass
 from itertools import takewhile
 
-from bs4 import BeautifulSoup, Tag
+from bs4 import Tag
 
-_MAX_INTRODUCTION_WORDS = 180
+from cms.repairs.once import run_once
+from governance.documents.priorities import (
+    Priority,
+    is_priorities_block,
+    parse_text,
+    read_priorities_blocks,
+    store_priorities,
+)
+from governance.models import Document, Pin
+from governance.privacy.hiding.reader import unredacted
+
 _MAX_TITLE_WORDS = 30
 _HEADINGS = ("h2", "h3", "h4")
 _LISTS = ("ol", "ul")
@@ -17,12 +23,6 @@ _NUMBER = r"(?:\d+|one|two|three|four|five|six|seven|eight|nine|ten)"
 _SECTION_NUMBER = re.compile(r"^\d+(\.\d+)*[.):]?\s+")
 _ITEM_NUMBER = re.compile(r"^(\d{1,3})[.)]\s")
 _TYPED_BULLET = re.compile(r"^[-–•*](\s|$)")
-_LETTERED_ITEM = re.compile(r"\(?([a-z]|[ivx]+)[.)]\s")
-_PARAGRAPH_NUMBER = re.compile(r"^\d+(\.\d+)+\.?\s+(?=[A-Z][a-z]*\b)")
-_FOR_FAMILIES = re.compile(
-    r"what (does |will )?(it|this|(this|the|our) strategy) (will )?means? for (you|famil|children|parents).*", re.I
-)
-_VISION = re.compile(r"(our |the )?(shared )?vision( and \w+)?", re.I)
 _PRIORITIES = re.compile(
     rf"((our|the|key|main|shared|strategic|{_NUMBER}) )*priorit(ies|y areas)( (for )?20\d\d.*)?", re.I
 )
@@ -32,45 +32,28 @@ _LIST_INTRODUCTION = re.compile(
     re.I,
 )
 _NUMBERED_PRIORITY = re.compile(rf"(?:strategic |key )?priority (?:area )?({_NUMBER})\s*[-–—:.]\s*(\D.*)", re.I)
-# A snapshot starts with the summary's paragraphs, a blank line apart. Without a summary, it starts with a line break.
-_SUMMARY = re.compile(r"<p>.*?</p>(\n\n<p>.*?</p>)*")
 
 
-@dataclass(frozen=True, slots=True)
-class Priority:
-    title: str
-    text: str = ""
+@run_once("strategy priorities")
+@unredacted()
+def store_guessed_priorities() -> None:
+    for pin in Pin.objects.filter(edition__document__kind=Document.Kind.STRATEGY):
+        guessed = guess_priorities(pin.html)
+        if guessed and guessed != read_priorities_blocks(pin.html):
+            store_priorities(pin, guessed)
 
 
-@dataclass(frozen=True, slots=True)
-class Extracts:
-    """Plain text from a strategy. Each part of `introduction` is a paragraph, or the items of a list."""
-
-    introduction: list[str | list[str]]
-    priorities: list[Priority]
-
-
-def find_extracts(markup: str) -> Extracts:
+def guess_priorities(markup: str) -> list[Priority]:
+    """Return the priorities under a heading that names them, or nothing if they are unclear."""
     blocks = _parse_blocks(markup)
-    summary = _SUMMARY.match(markup)
-    introduction = _quote_opening(_find_section(blocks, _FOR_FAMILIES, levels=("h2",)))
-    if summary and not introduction:
-        introduction = _quote_opening(_parse_blocks(summary[0]))
-    if not introduction:
-        introduction = _quote_opening(_find_section(blocks, _VISION))
-    return Extracts(introduction, _find_priorities(blocks))
+    section = _find_section(blocks)
+    headings = [block for block in blocks if block.name in _HEADINGS]
+    return _read_opening_list(section) or _read_numbered(section) or _read_numbered(headings)
 
 
 def _parse_blocks(markup: str) -> list[Tag]:
-    """Return the top-level elements that have text, without images, footnote numbers or crossed-out words."""
-    soup = BeautifulSoup(markup, "html.parser")
-    for element in soup.select("figure, [data-image], s"):
-        element.extract()
-    for element in soup.select("sup"):
-        if element.get_text().strip("[]").isdecimal():
-            element.extract()
-    for element in soup.select("br, p, li, td, th"):
-        element.insert_before(" ")
+    """Return the top-level elements that have text."""
+    soup = parse_text(markup)
     for element in soup.select("div, blockquote"):
         element.unwrap()
     return [child for child in soup.children if isinstance(child, Tag) and _get_text(child)]
@@ -88,10 +71,12 @@ def _get_items(element: Tag) -> list[Tag]:
     return list(element.select(":scope > li"))
 
 
-def _find_section(blocks: list[Tag], title: re.Pattern[str], levels: tuple[str, ...] = _HEADINGS) -> list[Tag]:
-    """Return the blocks under the heading with this title, if there is exactly one."""
+def _find_section(blocks: list[Tag]) -> list[Tag]:
+    """Return the blocks under the priorities' heading, if there is exactly one."""
     starts = [
-        index for index, block in enumerate(blocks) if block.name in levels and title.fullmatch(_get_title(block))
+        index
+        for index, block in enumerate(blocks)
+        if block.name in _HEADINGS and _PRIORITIES.fullmatch(_get_title(block))
     ]
     if len(starts) != 1:
         return []
@@ -108,43 +93,6 @@ def _is_bold_heading(block: Tag) -> bool:
     return block.name == "p" and is_bold and not title.endswith((".", "!", "”", "’", '"'))
 
 
-def _quote_opening(blocks: list[Tag]) -> list[str | list[str]]:
-    """Return as many whole paragraphs and lists as fit before the next heading."""
-    quoted: list[Tag] = []
-    word_count = 0
-    for block in blocks:
-        text = _get_text(block)
-        word_count += len(text.split())
-        is_announced = not quoted or _get_text(quoted[-1]).endswith(":")  # a vision is often in bold
-        is_heading = _is_bold_heading(block) and not is_announced
-        if is_heading or block.name not in ("p", *_LISTS) or word_count > _MAX_INTRODUCTION_WORDS:
-            # A Word import writes each lettered item as a paragraph. Part of a list would mislead.
-            while _LETTERED_ITEM.match(text) and quoted and _LETTERED_ITEM.match(_get_text(quoted[-1])):
-                quoted.pop()
-            break
-        quoted.append(block)
-    if quoted and _get_text(quoted[-1]).endswith(":"):
-        quoted.pop()
-    return [_quote_block(block) for block in quoted]
-
-
-def _quote_block(block: Tag) -> str | list[str]:
-    if block.name == "p":
-        return _PARAGRAPH_NUMBER.sub("", _get_text(block))
-    return [_get_text(item) for item in _get_items(block)]
-
-
-def _find_priorities(blocks: list[Tag]) -> list[Priority]:
-    section = _find_section(blocks, _PRIORITIES)
-    headings = [block for block in blocks if block.name in _HEADINGS]
-    return (
-        _read_opening_list(section)
-        or _read_numbered(section)
-        or _read_numbered(headings)
-        or _read_priorities_block(blocks)
-    )
-
-
 def _read_opening_list(section: list[Tag]) -> list[Priority]:
     """Read the list that opens the section, or that a sentence introduces as the priorities."""
     is_introduced = True
@@ -157,7 +105,7 @@ def _read_opening_list(section: list[Tag]) -> list[Priority]:
         if _has_typed_bullet(block) and is_introduced:
             items = list(takewhile(_has_typed_bullet, section[index:]))
             return [_read_item(item) for item in items] if len(items) > 1 else []
-        if block.name in _LISTS and (is_introduced or _is_priorities_block(block)):
+        if block.name in _LISTS and (is_introduced or is_priorities_block(block)):
             items = _get_items(block)
             # A paragraph may have split the list, leaving only the first priority here.
             return [_read_item(item) for item in items] if len(items) > 1 else []
@@ -209,19 +157,6 @@ def _read_numbered(blocks: list[Tag]) -> list[Priority]:
     if has_gap or len(titles) < 2:
         return []
     return [Priority(title) for title in titles.values()]
-
-
-def _read_priorities_block(blocks: list[Tag]) -> list[Priority]:
-    lists = [block for block in blocks if _is_priorities_block(block)]
-    if len(lists) != 1:
-        return []
-    return [_read_item(item) for item in _get_items(lists[0])]
-
-
-def _is_priorities_block(block: Tag) -> bool:
-    if block.name != "ol" or block.has_attr("class"):
-        return False
-    return all(item.select_one(":scope > strong:first-child + br") for item in _get_items(block))
 
 
 def _read_item(item: Tag) -> Priority:

@@ -3,6 +3,7 @@
 They are in its priorities block, or else are stored beside it (`StoredPriority`) because it has them in ordinary text.
 """
 
+import re
 from collections.abc import Iterable
 from dataclasses import dataclass
 from difflib import SequenceMatcher
@@ -84,12 +85,12 @@ def copy_to_correction(*, approved: Pin, corrected: Pin) -> None:
 
 def _apply_correction(phrase: str, old_text: str, new_text: str) -> str:
     """Return the part of the new text that stands where `phrase` stood in the old one."""
-    if phrase in new_text:
+    whole_words = re.compile(rf"(?<!\w){re.escape(phrase)}(?!\w)")
+    found = whole_words.search(old_text)
+    if not phrase or found is None or whole_words.search(new_text):
         return phrase
-    start = old_text.index(phrase)
-    end = start + len(phrase)
-    first = old_text.count(" ", 0, start)
-    last = old_text.count(" ", 0, end)
+    first = old_text.count(" ", 0, found.start())
+    last = old_text.count(" ", 0, found.end())
     old_words = old_text.split()
     new_words = new_text.split()
     words = []
