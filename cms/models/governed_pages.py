@@ -11,6 +11,7 @@ from governance.documents.pages import GovernedPage
 from governance.evidence import snapshot as sef_snapshot
 from governance.models import Document, Judgement, Pin
 from governance.plan import snapshot
+from governance.priority_offers.panels import PriorityOffersPanel
 from governance.privacy.hiding.reader import unredacted
 from signpost.blocks import ContentField
 from signpost.blocks.panels import WordImportPanel
@@ -45,6 +46,9 @@ class EditionPage(GovernedPage):
 
 class StrategyPage(EditionPage):
     document_kind = Document.Kind.STRATEGY
+
+    # The offer goes just above the body.
+    content_panels = [*EditionPage.content_panels[:-1], PriorityOffersPanel(), EditionPage.content_panels[-1]]
 
     class Meta:
         verbose_name = "strategy"

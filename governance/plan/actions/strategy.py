@@ -12,7 +12,7 @@ from governance.exceptions import raise_if_errors
 from governance.models import Document, PlanYear, Priority
 from governance.plan import selectors
 from governance.plan.permissions import validate_plan_lead
-from governance.plan.strategy import find_public_strategy, list_strategies
+from governance.plan.strategy import find_public_strategy, list_strategies, section_key
 from signpost.errors import ErrorDetail
 
 
@@ -21,8 +21,12 @@ def link_plan(
 ) -> PlanYear:
     """Save a plan's links. `sections` maps a priority's ID to a `section_key`, or to "" for no match."""
     with chain.write_transaction():
-        raise_if_errors(validate_plan_lead(year=year, by=by) or validate_strategy(strategy, sections))
         document = Document.objects.get(pk=year.edition.document_id)
+        # A match to a draft of the same strategy can stay.
+        matches = selectors.priorities(year).values_list("strategy_section", flat=True)
+        kept = set(matches) if document.delivers == strategy else set()
+        changed = {pk: key for pk, key in sections.items() if key not in kept}
+        raise_if_errors(validate_plan_lead(year=year, by=by) or validate_strategy(strategy, changed))
         _set_strategy(document, strategy, by)
         # A plan and its successor can both be chosen, so only a new choice clears the others.
         if is_main and not document.is_main_plan:
@@ -32,6 +36,15 @@ def link_plan(
         for priority in selectors.priorities(year).filter(pk__in=sections):
             _match_with_copies(priority, sections[priority.pk], by)
         return year
+
+
+def match_by_title(*, year: PlanYear, strategy: Document, by: Actor) -> None:
+    """Link a plan that took its priorities from a strategy. A draft's matches show once it is in force."""
+    with chain.write_transaction():
+        raise_if_errors(validate_plan_lead(year=year, by=by) or validate_strategy(strategy, {}))
+        _set_strategy(Document.objects.get(pk=year.edition.document_id), strategy, by)
+        for priority in selectors.priorities(year):
+            _match(priority, section_key(priority.title), by)
 
 
 def copy_links(*, source: Priority, copy: Priority, by: Actor, **kwargs: Any) -> None:

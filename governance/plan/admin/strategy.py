@@ -38,13 +38,15 @@ class StrategyForm(BaseActionForm):
         sections = _group_sections(strategies)
         if not sections:
             return
+        known = {key for _, group in sections for key, _ in group}
         for priority in selectors.priorities(about):
             name = f"section-{priority.pk}"
             self.priority_ids[name] = priority.pk
             self.initial[name] = priority.strategy_section
-            self.fields[name] = forms.ChoiceField(
-                label=str(priority), choices=[("", "Not matched"), *sections], required=False
-            )
+            choices = [("", "Not matched"), *sections]
+            if priority.strategy_section and priority.strategy_section not in known:
+                choices.insert(1, (priority.strategy_section, "Matched to a version that is not in force"))
+            self.fields[name] = forms.ChoiceField(label=str(priority), choices=choices, required=False)
 
     def clean(self) -> dict[str, Any]:
         values = super().clean()

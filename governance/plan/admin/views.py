@@ -27,6 +27,7 @@ from governance.plan.permissions import (
 )
 from governance.plan.risks.permissions import can_read_risks
 from governance.plan.rounds import selectors as rounds
+from governance.priority_offers.selectors import list_offers
 from governance.ui.base import get_blocking_errors, get_current_person, read_only_view, render_admin
 from signpost.exports.responses import attachment_response
 from signpost.exports.to_xlsx import MEDIA_TYPE
@@ -48,6 +49,8 @@ def year(request: HttpRequest, pk: int) -> HttpResponse:
     context = _year_context(plan_year, by) | present_table(filters, rows, ordering, by_priority)
     if context["may_amend"]:
         context["to_review"] = len(rounds.list_waiting(plan_year))
+    if context["may_edit"] and not plan:
+        context["offers"] = list_offers(plan_year.edition)
     if chosen := filters.chosen_priority:
         context |= _priority_context(chosen.priority, by_priority)
     else:

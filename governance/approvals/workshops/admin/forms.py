@@ -1,13 +1,17 @@
 """Forms for workshops and the default strategy route."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from django import forms
+from django.template.loader import render_to_string
+from django.utils.safestring import SafeString
 
 from governance.approvals import selectors
 from governance.approvals.workshops import actions as workshop_actions
 from governance.coproduction.admin.forms import ask_who_took_part
 from governance.models import Body, Route, Workshop
+from governance.priority_offers.selectors import Offer, list_offers
 from governance.ui.base_forms import ActionModelForm, BaseActionForm
 from governance.ui.fields import set_queryset, textarea
 
@@ -45,6 +49,19 @@ class PlanWorkshopForm(ActionModelForm):
         return data
 
 
+class _PrioritiesTextarea(forms.Textarea):
+    """A text area, followed by the offers that can fill it."""
+
+    offers: Sequence[Offer] = ()
+
+    def render(self, name: str, value: Any, attrs: dict[str, Any] | None = None, renderer: Any = None) -> SafeString:
+        field = super().render(name, value, attrs, renderer)
+        if not self.offers:
+            return field
+        context = {"offers": self.offers, "fills": f"id_{name}", "button": "Use these priorities"}
+        return field + render_to_string("governance/admin/priority_offers/_offers.html", context)
+
+
 class CompleteWorkshopForm(PlanWorkshopForm):
     organisations = forms.CharField(
         widget=textarea(6),
@@ -53,7 +70,7 @@ class CompleteWorkshopForm(PlanWorkshopForm):
         error_messages={"required": "Enter at least one organisation that attended."},
     )
     shared_priorities = forms.CharField(
-        widget=textarea(6),
+        widget=_PrioritiesTextarea({"rows": 6}),
         label="Shared priorities agreed",
         help_text="One on each line.",
         error_messages={"required": "Enter at least one shared priority."},
@@ -65,6 +82,8 @@ class CompleteWorkshopForm(PlanWorkshopForm):
     def configure(self, about: Workshop) -> None:
         super().configure(about)
         ask_who_took_part(self, about)
+        if not about.is_completed:
+            self.fields["shared_priorities"].widget.offers = list_offers(about.edition)
         self.order_fields(["route", "held_on", "venue", "organisations", "groups"])
 
 
