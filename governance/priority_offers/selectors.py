@@ -52,8 +52,9 @@ class Offer:
 def list_offers(edition: Edition, *, with_drafts: bool = True) -> list[Offer]:
     """Return each different list in the edition, and in the plans of a strategy or the strategies of a plan.
 
-    Without `with_drafts`, the other editions count only once they are public.
+    Other editions count only once they are public, if `with_drafts` is off or `edition` is no longer a draft itself.
     """
+    with_drafts = with_drafts and edition.state == EditionState.DRAFTING
     offers: dict[tuple[str, ...], Offer] = {}
     with as_the_public():
         for source in _list_sources(edition):
@@ -99,13 +100,14 @@ def _iter_offers(edition: Edition) -> Iterator[Offer]:
 
 
 def _read_text(edition: Edition) -> list[Priority]:
+    pin = approval_status.public_pin(edition)
+    if pin is None and edition.page_id in restricted_pages():
+        return []
     if year := PlanYear.objects.filter(edition=edition).first():
         return [Priority(priority.title, priority.description) for priority in plans.priorities(year)]
-    if pin := approval_status.public_pin(edition):
+    if pin:
         return list_priorities(pin)
-    if edition.page is None or edition.page_id in restricted_pages():
-        return []
-    return list_draft_priorities(edition)
+    return list_draft_priorities(edition) if edition.page else []
 
 
 def list_draft_priorities(edition: Edition) -> list[Priority]:
