@@ -25,7 +25,8 @@ def build_outline(page: Page) -> Outline:
     draft = page.get_latest_revision_as_object()
     version = hash_text(draft)
     summary = get_summary(draft)
-    parts = [f'<div class="summary">{linebreaks(summary, autoescape=True)}</div>', *map(_render_block, draft.body)]
+    blocks = [*getattr(draft, "cover", ()), *draft.body]
+    parts = [f'<div class="summary">{linebreaks(summary, autoescape=True)}</div>', *map(_render_block, blocks)]
     status = _describe_status(page) + _describe_date(page)
     if isinstance(draft, GuidePage) and (warning := draft.review_warning):
         status += f" {warning}"

@@ -12,7 +12,7 @@ from wagtail.coreutils import find_available_slug
 from wagtail.images import get_image_model
 from wagtail.models import Page, Revision
 
-from cms.word.revision import RawBlock, list_pictures
+from cms.word.revision import RawBlock, get_picture_field, list_pictures
 from governance.documents.drafting import comments
 from governance.documents.pages import GovernedPage
 from signpost.blocks.links import convert_to_references
@@ -61,13 +61,14 @@ def _store_pictures(blocks: list[RawBlock], user: Any) -> list[RawBlock]:
     blocks = deepcopy(blocks)
     ids: dict[str, int] = {}
     for block in blocks:
+        field = get_picture_field(block["type"])
         for picture in list_pictures(block):
-            url = picture["image"]
+            url = picture[field]
             if not isinstance(url, str):
                 continue
             if url not in ids:
                 ids[url] = _store_picture(url, len(ids) + 1, user)
-            picture["image"] = ids[url]
+            picture[field] = ids[url]
     return blocks
 
 

@@ -23,7 +23,7 @@ class WordContent:
     `block_ids` are those of the draft that is being revised. Any other marked block is read as ordinary text.
     """
 
-    def __init__(self, html: str, block_ids: Collection[str] = (), *, has_easy_read: bool = True) -> None:
+    def __init__(self, html: str, block_ids: Collection[str] = (), *, is_governed: bool = False) -> None:
         soup = BeautifulSoup(html, "html.parser")
         notices = Notices()
         self.is_download = soup.find("p", class_="status") is not None
@@ -45,7 +45,10 @@ class WordContent:
             if block["data-block"] not in block_ids:
                 notices.add("live_block")
                 block.unwrap()
-        self.parts = list(split_into_parts(soup, notices, has_easy_read=has_easy_read))
+        _remove_cover(soup, notices)
+        if not is_governed:
+            _unmark_strategy_blocks(soup)
+        self.parts = list(split_into_parts(soup, notices, has_easy_read=not is_governed))
         self.notices = notices.as_list()
         self._validate()
 
@@ -83,6 +86,23 @@ class WordContent:
         for position, alt in alt_texts.items():
             parts[position] = Part("image", parts[position].value | {"alt": alt})
         return parts
+
+
+def _remove_cover(soup: BeautifulSoup, notices: Notices) -> None:
+    """The page keeps its own cover. Any words that were typed beside the pictures become ordinary text."""
+    for cover in soup.select("[data-part=cover]"):
+        notices.add("cover")
+        for picture in cover.find_all("figure"):
+            picture.decompose()
+        cover.unwrap()
+
+
+def _unmark_strategy_blocks(soup: BeautifulSoup) -> None:
+    """Leave ordinary lists and paragraphs, for a page that has no such blocks."""
+    for tag in soup.select("[data-part]"):
+        del tag["data-part"]
+        if tag.name == "div":
+            tag.unwrap()
 
 
 def _extract_title(soup: BeautifulSoup) -> str:

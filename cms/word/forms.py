@@ -6,8 +6,10 @@ from typing import Any
 from django import forms
 from django.utils.html import format_html
 
+from cms.models import StrategyPage
 from cms.word.content import MAX_TITLE_LENGTH, WordContent
 from cms.word.parts import Part
+from cms.word.priorities import Candidate, find_candidates
 from cms.word.revision import CurrentDraft, strip_number
 from signpost.forms.text_limits import TextLimitsMixin
 from signpost.inputs.exceptions import UnreadableInputError
@@ -31,7 +33,7 @@ class UploadForm(forms.Form):
 
 
 class ChoicesForm(TextLimitsMixin, forms.Form):
-    """The title, summary, headings and alt text. With no data it is bound to its defaults, for the first preview."""
+    """The title, summary, headings, alt text and priorities. With no data it is bound to its defaults."""
 
     title = forms.CharField(max_length=MAX_TITLE_LENGTH)
     summary = forms.CharField(required=False, widget=forms.Textarea({"rows": 2}))
@@ -72,6 +74,34 @@ class ChoicesForm(TextLimitsMixin, forms.Form):
         }
         if not data:
             self.data = {name: field.initial for name, field in self.fields.items()}
+        self.candidates: dict[str, Candidate] = {}
+        has_priorities = any(part.type == "priorities" for part in content.parts)
+        if isinstance(draft.page, StrategyPage) and not has_priorities:
+            self._ask_for_priorities()
+        if not data and not content.is_download:
+            self._repeat_choice_of_priorities(draft)
+
+    def _ask_for_priorities(self) -> None:
+        """The choices depend on which bold lines are now headings."""
+        parts = self.content.apply_choices(self._get_heading_levels(), {})
+        names = find_candidates(parts, self.headings)
+        self.candidates = {candidate.key: candidate for candidate in names}
+        self.fields["priorities"] = forms.ChoiceField(
+            label="Which are the strategy’s priorities?",
+            help_text="They become numbered cards, which link to their progress once a plan delivers them. "
+            "If yours are not listed, add a Priorities block in the editor after saving.",
+            choices=[("", "None of these"), *((candidate.key, name) for candidate, name in names.items())],
+            required=False,
+            error_messages={"invalid_choice": "The headings have changed. Choose the priorities again."},
+        )
+
+    def _repeat_choice_of_priorities(self, draft: CurrentDraft) -> None:
+        titles = draft.get_priority_titles()
+        same = (key for key, candidate in self.candidates.items() if candidate.titles == titles)
+        self.data = {**self.data, "priorities": next(same, "")}
+
+    def _get_heading_levels(self) -> dict[int, str]:
+        return {position: field.data or self["bold_lines"].data for position, field in self.headings.items()}
 
     def ask_before_replacing(self, draft: CurrentDraft) -> None:
         """Add a tick box. It is named for the draft's text, so that a tick does not cover a later edit."""
@@ -105,10 +135,10 @@ class ChoicesForm(TextLimitsMixin, forms.Form):
 
     def get_parts(self) -> list[Part]:
         data = self.cleaned_data
-        return self.content.apply_choices(
-            {position: data[field.name] or data["bold_lines"] for position, field in self.headings.items()},
-            {position: data[field.name] for position, (_, field) in self.pictures.items()},
-        )
+        alt_texts = {position: data[field.name] for position, (_, field) in self.pictures.items()}
+        parts = self.content.apply_choices(self._get_heading_levels(), alt_texts)
+        chosen = self.candidates.get(data.get("priorities", ""))
+        return chosen.apply(parts) if chosen else parts
 
 
 def title_from_file_name(name: str) -> str:

@@ -6,6 +6,7 @@ from typing import Any
 
 from bs4 import Tag
 
+from cms.word.items import split_item
 from cms.word.tables import flatten_nested_tables, read_table
 from signpost.blocks.media import MAX_EASY_READ_LENGTH
 from signpost.word.notices import Notices
@@ -13,6 +14,9 @@ from signpost.word.text import get_plain_text
 
 # The type of a part that stands for a block of the existing draft. Its value is the block's ID.
 KEPT = "kept"
+_AUTHOR = "p[data-part=author]"
+# The field that holds the bold words of each item, by block.
+_TITLE_FIELDS = {"priorities": "title", "key_figures": "figure"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,6 +36,8 @@ def split_into_parts(parent: Tag, notices: Notices, *, has_easy_read: bool = Tru
             yield Part(KEPT, tag["data-block"])
         elif tag.name == "figure":
             yield _read_figure(tag)
+        elif tag.get("data-part") == "foreword":
+            yield from _split_foreword(tag, notices)
         elif tag.name == "div" and tag.find(["h2", "table", "figure", "div"]):
             # A callout cannot hold these.
             yield from split_into_parts(tag, notices, has_easy_read=has_easy_read)
@@ -63,6 +69,26 @@ def _split_easy_read(table: Tag, notices: Notices, *, as_block: bool) -> list[Pa
     return parts
 
 
+def _split_foreword(foreword: Tag, notices: Notices) -> list[Part]:
+    """The first picture is the portrait, and any others follow the foreword. With no author, it is ordinary text."""
+    if not foreword.select_one(_AUTHOR):
+        return list(split_into_parts(foreword, notices))
+    pictures = [_read_figure(figure.extract()) for figure in foreword.find_all("figure")]
+    portrait = pictures.pop(0).value["image"] if pictures else None
+    first, *others = [line.extract() for line in foreword.select(_AUTHOR)]
+    name, role = split_item(first)
+    role = " ".join([role, *map(get_plain_text, others)]).strip()
+    value = {"text": foreword.decode_contents(), "name": name, "role": role, "portrait": portrait}
+    return [Part("foreword", value), *pictures]
+
+
+def _read_cards(tag: Tag, block_type: str, notices: Notices) -> Part:
+    for link in tag.find_all("a"):
+        notices.add("card_link", get_plain_text(link))
+    items = map(split_item, tag.find_all("li"))
+    return Part(block_type, [{_TITLE_FIELDS[block_type]: title, "text": text} for title, text in items])
+
+
 def _read_figure(figure: Tag) -> Part:
     image = figure.find_all("img")[0]
     caption = figure.find("figcaption")
@@ -72,6 +98,8 @@ def _read_figure(figure: Tag) -> Part:
 
 
 def _read_text(tag: Tag, notices: Notices) -> Part:
+    if (block_type := str(tag.get("data-part"))) in _TITLE_FIELDS:
+        return _read_cards(tag, block_type, notices)
     _simplify_contents(tag)
     match tag.name:
         case "h2":
@@ -91,6 +119,8 @@ def _read_text(tag: Tag, notices: Notices) -> Part:
 
 def _simplify_contents(tag: Tag) -> None:
     """Leave only what the editor of a cell or a callout can show."""
+    for marked in tag.select("[data-part]"):
+        del marked["data-part"]
     for box in tag.find_all(["div", "blockquote"]):
         box.unwrap()
     for attribution in tag.find_all("figcaption") if tag.name != "blockquote" else ():

@@ -20,6 +20,9 @@ from signpost.comparison.engine import compare_html
 from signpost.exports.direction import add_directions
 from signpost.pages.base import get_summary
 
+# When one of these is edited in Word, it comes back as a new block of the same type.
+_EDITABLE_LAYOUTS = {"easy_read", "priorities", "key_figures", "foreword"}
+
 
 def summarise(blocks: list[RawBlock]) -> str:
     counts = Counter(block["type"] for block in blocks)
@@ -34,6 +37,11 @@ def render_block(page: Page, block: RawBlock) -> SafeString:
     if block["type"] == "easy_read":
         rows = [(_get_picture_url(row["image"]), row["text"]) for row in list_pictures(block)]
         return format_html_join("", '<p dir="auto"><img src="{}" width="120" alt=""> {}</p>', rows)
+    if block["type"] == "foreword" and is_new_picture(block):
+        portrait = format_html(
+            '<p class="foreword__portrait"><img src="{portrait}" alt="Portrait of {name}"></p>', **block["value"]
+        )
+        return portrait + render_block(page, block | {"value": block["value"] | {"portrait": None}})
     if is_new_picture(block):
         return format_html(
             '<figure><img src="{image}" alt="{alt}"><figcaption>{caption}</figcaption></figure>', **block["value"]
@@ -62,9 +70,9 @@ def compare_pages(before: Page, after: Page) -> Comparison:
 def list_losses(draft: CurrentDraft, blocks: list[RawBlock]) -> Iterator[str]:
     """Name the draft's blocks that Word cannot express, and that the new version does not have."""
     kept = {block["id"] for block in blocks}
-    has_new_easy_read = any(block["type"] == "easy_read" and block["id"] not in draft.blocks for block in blocks)
+    new_types = {block["type"] for block in blocks if block["id"] not in draft.blocks}
     for key, block in draft.blocks.items():
-        if block["type"] == "easy_read" and has_new_easy_read:
+        if block["type"] in new_types & _EDITABLE_LAYOUTS:
             continue
         if key in kept or _word_can_express(block):
             continue

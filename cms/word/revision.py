@@ -61,6 +61,10 @@ class CurrentDraft:
                 levels |= {strip_number(subheading.get_text()): "h3" for subheading in subheadings}
         return levels
 
+    def get_priority_titles(self) -> list[str]:
+        blocks = [block for block in self.blocks.values() if block["type"] == "priorities"]
+        return [row["title"] for block in blocks for row in _list_rows(block)]
+
     def get_alt_text(self, data_url: str) -> str:
         return self._pictures.get(_hash(data_url), {}).get("alt") or ""
 
@@ -117,7 +121,7 @@ class CurrentDraft:
             blocks.append(self.blocks[part.value] | {"id": str(uuid4())})
 
     def _index_pictures(self) -> dict[str, dict[str, Any]]:
-        """Return the values of image blocks and Easy read rows by hash, both as first imported and as downloaded."""
+        """Return the values that have a picture by its hash, both as first imported and as downloaded."""
         pictures = {}
         for child in self.page.body:
             if child.block_type == "image" and child.value["image"]:
@@ -127,13 +131,20 @@ class CurrentDraft:
             elif child.block_type == "easy_read":
                 for image in filter(None, (row["image"] for row in child.value)):
                     pictures.setdefault(image.file_hash, {"image": image.pk})
+            elif child.block_type == "foreword" and child.value["portrait"]:
+                downloaded = [
+                    part.value["portrait"] for part in self._parts.get(child.id, ()) if part.type == "foreword"
+                ]
+                for url in filter(None, downloaded):
+                    pictures.setdefault(_hash(url), {"image": child.value["portrait"].pk})
         return pictures
 
     def _reuse_picture(self, part: Part) -> Part:
         value = deepcopy(part.value)
+        field = get_picture_field(part.type)
         for picture in list_pictures({"type": part.type, "value": value}):
-            if known := self._pictures.get(_hash(picture["image"])):
-                picture["image"] = known["image"]
+            if known := self._pictures.get(_hash(picture[field])):
+                picture[field] = known["image"]
         return Part(part.type, value)
 
     def _get_links(self) -> dict[str, str]:
@@ -145,16 +156,27 @@ class CurrentDraft:
         return links
 
 
+def get_picture_field(block_type: str) -> str:
+    return "portrait" if block_type == "foreword" else "image"
+
+
 def list_pictures(block: RawBlock) -> list[dict[str, Any]]:
-    """Return the block's values that have an "image", which is an ID or a new picture's data URL."""
+    """Return the block's values that have a picture, which is an ID or a new picture's data URL."""
     if block["type"] == "easy_read":
-        # Wagtail wraps each row with an ID when it saves the list.
-        return [row.get("value", row) for row in block["value"]]
+        return _list_rows(block)
+    if block["type"] == "foreword" and block["value"].get("portrait"):
+        return [block["value"]]
     return [block["value"]] if block["type"] == "image" else []
 
 
 def is_new_picture(block: RawBlock) -> bool:
-    return any(isinstance(picture["image"], str) for picture in list_pictures(block))
+    field = get_picture_field(block["type"])
+    return any(isinstance(picture[field], str) for picture in list_pictures(block))
+
+
+def _list_rows(block: RawBlock) -> list[dict[str, Any]]:
+    """Wagtail wraps each row with an ID when it saves a list."""
+    return [row.get("value", row) for row in block["value"]]
 
 
 def _get_content(block: RawBlock) -> tuple[str, Any]:

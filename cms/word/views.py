@@ -19,6 +19,7 @@ from cms.word.forms import ChoicesForm, UploadForm
 from cms.word.parts import KEPT
 from cms.word.revision import CurrentDraft, RawBlock, is_new_picture
 from governance.documents.admin.progress import get_draft_url
+from governance.documents.pages import GovernedPage
 from governance.models import Edition
 from governance.states import EditionState
 from signpost.inputs.exceptions import UnreadableInputError
@@ -57,8 +58,8 @@ class WordImportView(ImportView):
         return {"html": document.html, "notices": document.notices, "version": document.identifier}
 
     def get_options_form(self, data: Any) -> ChoicesForm:
-        has_easy_read = "easy_read" in self.page.body.stream_block.child_blocks
-        content = WordContent(self.details["html"], self.draft.marked_ids, has_easy_read=has_easy_read)
+        is_governed = isinstance(self.page, GovernedPage)
+        content = WordContent(self.details["html"], self.draft.marked_ids, is_governed=is_governed)
         return ChoicesForm(data, content=content, draft=self.draft, file_name=self.details["file_name"])
 
     def get_preview_key(self, options: Any) -> str:

@@ -45,6 +45,8 @@ MESSAGES = {
     "moved_picture": "Pictures inside tables or lists were moved to just after them",
     "easy_read_bold": "Easy Read sentences lost their bold type",
     "heading_link": "Links in main headings were removed",
+    "cover": "The cover’s picture and logos are not read from Word. To change them, use the page editor",
+    "card_link": "Links in priorities and key figures were removed",
     "live_block": "The file has live data, documents or videos. Any that do not match a block in this draft "
     "become ordinary text, which will not update",
 }

@@ -34,8 +34,15 @@ _ROLES_BY_STYLE = {
     "callout": "callout",
 }
 # These have a meaning only in a file that Signpost wrote.
-_DOWNLOAD_ROLES = {"summary": "summary", "document status": "status"}
-_BOXES = {"quote": "blockquote > ", "callout": "div.callout > "}
+_BLOCK_ROLES = {
+    "priority card": "priority",
+    "key figure": "keyFigure",
+    "foreword text": "foreword",
+    "foreword author": "author",
+    "cover picture": "cover",
+}
+_DOWNLOAD_ROLES = {"summary": "summary", "document status": "status", **_BLOCK_ROLES}
+_BOXES = {"quote": "blockquote > ", "callout": "div.callout > ", "foreword": "div[data-part='foreword'] > "}
 _CLAUSE_ENDINGS = (":", ":-", ",", "—", "\N{EN DASH}", " and", " or")
 
 STYLE_MAP = "\n".join(
@@ -50,6 +57,10 @@ STYLE_MAP = "\n".join(
         ),
         "p.captionAbove => p.caption.above:fresh",
         *(f"p.{box} => {outer}p:fresh" for box, outer in _BOXES.items()),
+        f"p.author => {_BOXES['foreword']}p[data-part='author']:fresh",
+        "p.priority => ol[data-part='priorities'] > li:fresh",
+        "p.keyFigure => ul[data-part='key_figures'] > li:fresh",
+        "p.cover => div[data-part='cover'] > p:fresh",
         "b => b",
         "i => i",
     ]
@@ -80,11 +91,12 @@ class ParagraphWriter:
             previous = next(paragraph.itersiblings(w("p"), w("tbl"), preceding=True), None)
             if previous is None or previous.tag == w("tbl"):
                 self.open_lists.clear()
-            role = self._get_role(paragraph, label) if has_text else "text"
+            role = self._get_role(paragraph, label) if has_text else self._get_textless_role(paragraph)
             # Headings and quotes have their own look on the web.
             inherits = re.fullmatch(r"text|[uo]l\d", role)
             self._write_runs(paragraph, self.styles.get_id(paragraph) if inherits else None)
-            if label and label.text and not role.startswith("ol") and (has_text or _shows_lone_number(paragraph)):
+            is_counted = role.startswith("ol") or role == "priority"
+            if label and label.text and not is_counted and (has_text or _shows_lone_number(paragraph)):
                 is_bold = has_text and not find_all(paragraph, ".//w:r[normalize-space(w:t)][not(w:rPr/w:b)]")
                 paragraph.insert(0, make("r", make("rPr", *([make("b")] if is_bold else [])), make_text(label.text)))
             self._keep_direction(paragraph)
@@ -151,16 +163,24 @@ class ParagraphWriter:
         if name == "caption" and is_on(get_value(paragraph, "w:pPr/w:keepNext")):
             return "captionAbove"
         role = self.roles.get(name, "text")
+        if role in ("priority", "keyFigure"):
+            return role
         if label and (item := self._get_list_role(name, label)):
             return item + (role if role in _BOXES else "")
         return role
+
+    def _get_textless_role(self, paragraph: Element) -> str:
+        """A picture or a blank line stays in the block that Signpost wrote."""
+        name = self.styles.get_name(paragraph)
+        return _BLOCK_ROLES.get(name, "text") if self.is_download else "text"
 
     def _get_list_role(self, style_name: str, label: Label) -> str | None:
         """Numbers stay as text, except in a list that Signpost wrote and that a browser would number the same."""
         indented = re.fullmatch(r"list (?:bullet|number) (\d)", style_name)
         level = label.level or (int(indented[1]) - 1 if indented else 0)
         count = self.open_lists.get(level, 0) + 1
-        is_ordered = self.is_download and style_name.startswith("list number") and label.text == f"{count}. "
+        is_own_list = self.is_download and style_name.startswith(("list number", "foreword text"))
+        is_ordered = is_own_list and label.text == f"{count}. "
         if not (label.is_bullet or is_ordered):
             return None
         self.open_lists = {open_level: items for open_level, items in self.open_lists.items() if open_level < level}

@@ -69,6 +69,7 @@ class WordDocument:
 
     `p.title` is the title, and `p.left-out` marks where something could not be shown. In a file that Signpost wrote,
     `p.summary` and `p.status` are its front matter, and `div[data-block]` holds a block that Word cannot edit.
+    `data-part` names a strategy's cover, priorities, key figures, foreword and the foreword's author.
     `identifier` comes from the file's properties.
     """
 

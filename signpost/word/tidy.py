@@ -16,8 +16,9 @@ _TAGS = {
 _ATTRIBUTES = {
     "a": {"href"},
     "img": {"src", "alt"},
-    "p": {"class"},
-    "div": {"class", "data-block"},
+    "p": {"class", "data-part"},
+    "div": {"class", "data-block", "data-part"},
+    **{name: {"data-part"} for name in ("ul", "ol")},
     **{cell: {"colspan", "rowspan"} for cell in ("th", "td")},
 }
 _LINK_SCHEMES = {"http", "https", "mailto", "tel", "sms"}
@@ -42,6 +43,9 @@ def tidy(html: str, notices: Notices) -> BeautifulSoup:
     for heading in soup.find_all(["h2", "h3", "h4", "th"]):
         for bold in heading.find_all("b"):
             bold.unwrap()
+    for item in soup.select("[data-part] > li"):
+        if not item.get_text().strip() and not item.find("img"):
+            item.decompose()
     _make_figures(soup)
     _remove_empty(soup)
     _attach_captions(soup)

@@ -43,9 +43,20 @@ _STYLES = {
     ".govuk-warning-text": "Callout",
     ".summary": "Summary",
     ".note": "Document Status",
+    ".key-figures": "Key Figure",
+    ".foreword": "Foreword Text",
+    ".foreword__portrait": "Foreword Author",
+    ".foreword__author": "Foreword Author",
+    ".cover__picture": "Cover Picture",
+    ".cover__logo": "Cover Picture",
 }
+# Word would draw two neighbouring blocks in one of these styles as one.
+_BOXES = ("Callout", "Quote", "Priority Card", "Key Figure", "Foreword Text")
+# A list in rich text has `<b>`, not `<strong>`.
+_PRIORITIES = "ol:not([class]):has(> li > strong:first-child + br)"
+_LOGO_GAP = "\N{EM SPACE}" * 2
 # Where the text of these styles starts in styles.xml, so that a list can line up with it.
-_INDENTS = {"Numbered Text": 794, "Numbered Text 2": 1361, "Callout": 220, "Quote": 567}
+_INDENTS = {"Numbered Text": 794, "Numbered Text 2": 1361, "Callout": 220, "Quote": 567, "Foreword Text": 220}
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,6 +92,7 @@ class BodyWriter:
             for label in warning.select(".govuk-warning-text__icon, .govuk-visually-hidden"):
                 label.decompose()
             (warning.find(["p", "li"]) or warning).insert(0, "Warning: ")
+        _join_logos(soup)
         for element in self._convert_all(soup.contents, _Context(self.width, heading_offset)):
             self.body[-1].addprevious(element)
 
@@ -106,16 +118,15 @@ class BodyWriter:
                 yield self._make_paragraph(spans, context)
 
     def _convert(self, tag: Tag, context: _Context) -> list[Element]:
-        if tag.name in ("ul", "ol"):
-            return list(self._convert_list(tag, context))
         if tag.name == "table":
             return self._convert_table(tag, context)
         if tag.name == "hr":
             return [self._make_paragraph([], replace(context, style="Horizontal Line"))]
         style = _get_style(tag, context)
-        # Word would draw two neighbouring callouts or quotes as one.
-        is_next_box = style in ("Callout", "Quote") and context.style != style == self._last_style
+        is_next_box = style in _BOXES and context.style != style == self._last_style
         gap = [make("p")] if is_next_box else []
+        if tag.name in ("ul", "ol") and style != "Key Figure":
+            return [*gap, *self._convert_list(tag, replace(context, style=style))]
         elements = [*gap, *self._convert_all(tag.contents, replace(context, style=style))]
         if tag.name == "figure":
             _keep_with_next(elements[:-1])
@@ -146,6 +157,8 @@ class BodyWriter:
         number = self.styles.start_list(is_numbered, level, int(start) if start.isdecimal() else 1)
         # Bullets in a cell, callout or quote keep its style, so that they stay part of it.
         style = get_list_style(is_numbered, level) if is_numbered or context.style == BODY else context.style
+        if context.style in ("Priority Card", "Foreword Text"):
+            style = context.style
         above = self._last_style if context.style == BODY and "Numbered" in self._last_style else context.style
         indent = context.list_indent if level else _INDENTS.get(above, 0)
         for item in tag.find_all("li", recursive=False):
@@ -177,8 +190,17 @@ class BodyWriter:
 def _get_style(tag: Tag, context: _Context) -> str:
     if tag.name in _HEADINGS:
         return f"Heading {min(_HEADINGS[tag.name] + context.heading_offset, 4)}"
+    if tag.name == "ol" and tag.css.match(_PRIORITIES):
+        return "Priority Card"
     selectors = tag.name, *(f".{name}" for name in tag.get_attribute_list("class"))
     return next((_STYLES[selector] for selector in selectors if selector in _STYLES), context.style)
+
+
+def _join_logos(soup: BeautifulSoup) -> None:
+    """Put a cover's logos side by side, in one paragraph."""
+    logos = soup.find_all("p", class_="cover__logo")
+    for logo in logos[1:]:
+        logos[0].extend([_LOGO_GAP, *logo.extract().contents])
 
 
 def _split_item(item: Tag) -> tuple[list[PageElement], list[PageElement]]:

@@ -13,7 +13,7 @@ from django.conf import settings
 from docx.document import Document as WordFile
 from docx.opc.constants import RELATIONSHIP_TYPE
 from docx.oxml.ns import qn
-from docx.shared import Cm, Twips
+from docx.shared import Cm, Length, Twips
 
 from signpost.exports.direction import RIGHT_TO_LEFT_LETTER, is_right_to_left
 from signpost.exports.word.elements import Element, make
@@ -23,6 +23,8 @@ MAX_PICTURE_HEIGHT = Cm(15)
 _TWIPS_PER_PIXEL = 15
 # The width of pictures that are shown smaller than they are stored, by class.
 _PIXELS = {"indicator-chart": 320, "easy-read": 160}
+# By the class of the picture's paragraph.
+_MAX_HEIGHTS = {"cover__picture": Cm(8), "cover__logo": Cm(1.4), "foreword__portrait": Cm(3)}
 _EMBEDDED = re.compile(r"data:image/(?:png|jpeg|gif);base64,")
 _LINK = re.compile(r"https?://|mailto:|tel:|sms:|/|#.", re.IGNORECASE)
 _ENGLISH = re.compile(r"([A-Za-z\u200e](?:[ -~]*[A-Za-z0-9])?)")
@@ -81,6 +83,11 @@ def _split_by_direction(spans: list[Span]) -> Iterator[Span]:
             yield span
 
 
+def _get_max_height(picture: Tag) -> Length:
+    classes = picture.parent.get_attribute_list("class") if picture.parent else []
+    return next((_MAX_HEIGHTS[name] for name in classes if name in _MAX_HEIGHTS), MAX_PICTURE_HEIGHT)
+
+
 class RunWriter:
     def __init__(self, document: WordFile, styles: Styles) -> None:
         self.part = document.part
@@ -127,7 +134,7 @@ class RunWriter:
         file = BytesIO(b64decode(str(tag["src"]).partition(",")[2]))
         _, image = self.part.get_or_add_image(file)
         pixels = next((_PIXELS[name] for name in tag.get_attribute_list("class") if name in _PIXELS), image.px_width)
-        fitted = min(pixels * _TWIPS_PER_PIXEL, width, MAX_PICTURE_HEIGHT.twips * image.px_width // image.px_height)
+        fitted = min(pixels * _TWIPS_PER_PIXEL, width, _get_max_height(tag).twips * image.px_width // image.px_height)
         picture = self.part.new_pic_inline(file, Twips(fitted), None)
         picture.docPr.set("descr", str(tag.get("alt", "")))
         picture.attrib.update({"distL": "0", "distR": "0"})

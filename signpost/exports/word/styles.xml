@@ -88,6 +88,28 @@
   <w:style w:type="paragraph" w:styleId="Quote">
     <w:name w:val="Quote"/><w:basedOn w:val="Normal"/><w:qFormat/>
     <w:pPr><w:pBdr><w:left w:val="single" w:sz="24" w:space="8" w:color="505A5F"/></w:pBdr><w:ind w:left="567" w:right="567"/></w:pPr>
+    <w:rPr><w:sz w:val="30"/></w:rPr>
+  </w:style>
+  <w:style w:type="paragraph" w:customStyle="1" w:styleId="PriorityCard">
+    <w:name w:val="Priority Card"/><w:basedOn w:val="Normal"/><w:qFormat/>
+    <w:pPr><w:keepLines/><w:pBdr><w:top w:val="single" w:sz="6" w:space="6" w:color="858A8D"/><w:bottom w:val="single" w:sz="6" w:space="6" w:color="858A8D"/><w:between w:val="single" w:sz="6" w:space="6" w:color="858A8D"/></w:pBdr><w:spacing w:before="120" w:after="120"/></w:pPr>
+  </w:style>
+  <w:style w:type="paragraph" w:customStyle="1" w:styleId="KeyFigure">
+    <w:name w:val="Key Figure"/><w:basedOn w:val="Normal"/><w:qFormat/>
+    <w:pPr><w:keepLines/><w:pBdr><w:left w:val="single" w:sz="24" w:space="8" w:color="505A5F"/></w:pBdr><w:shd w:val="clear" w:color="auto" w:fill="F3F2F1"/><w:spacing w:before="120" w:after="140"/><w:ind w:left="220"/></w:pPr>
+    <w:rPr><w:sz w:val="28"/></w:rPr>
+  </w:style>
+  <w:style w:type="paragraph" w:customStyle="1" w:styleId="ForewordText">
+    <w:name w:val="Foreword Text"/><w:basedOn w:val="Normal"/><w:qFormat/>
+    <w:pPr><w:pBdr><w:left w:val="single" w:sz="8" w:space="8" w:color="858A8D"/></w:pBdr><w:ind w:left="220"/></w:pPr>
+  </w:style>
+  <w:style w:type="paragraph" w:customStyle="1" w:styleId="ForewordAuthor">
+    <w:name w:val="Foreword Author"/><w:basedOn w:val="ForewordText"/><w:next w:val="ForewordText"/><w:qFormat/>
+    <w:pPr><w:keepNext/></w:pPr>
+  </w:style>
+  <w:style w:type="paragraph" w:customStyle="1" w:styleId="CoverPicture">
+    <w:name w:val="Cover Picture"/><w:basedOn w:val="Normal"/><w:next w:val="BodyText"/>
+    <w:pPr><w:spacing w:before="120" w:after="240"/></w:pPr>
   </w:style>
   <w:style w:type="paragraph" w:styleId="Caption">
     <w:name w:val="caption"/><w:basedOn w:val="Normal"/><w:next w:val="BodyText"/><w:qFormat/>

@@ -34,7 +34,7 @@ def test_easy_read_becomes_its_block_and_is_recognised_when_uploaded_again(home,
 
 
 def test_pictures_stay_with_text_that_cannot_be_in_the_block():
-    parts = read_parts(sample("easy-read"), has_easy_read=False)
+    parts = read_parts(sample("easy-read"), is_governed=True)
     assert [part.type for part in parts] == ["image", "paragraph"] * 3
 
     link = p(f'<w:hyperlink r:id="link">{run("Ask us.")}</w:hyperlink>')
