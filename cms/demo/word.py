@@ -1,4 +1,4 @@
-"""The demo's Word template, a Word file for trying the import, and the draft page that it makes."""
+"""The demo's Word template, Word files for trying the import, and the draft page that one makes."""
 
 from io import BytesIO
 
@@ -18,6 +18,11 @@ SECTIONS = {
     "Who can apply": ["Young people aged 11 to 25 can apply.", "A school can apply with the family’s agreement."],
     "What happens next": ["A trainer visits within four weeks of an application under paragraph 3."],
 }
+PRIORITIES = {
+    "Shorter waits": "Families get help while they wait for an assessment.",
+    "Welcoming schools": "Every school has staff who understand autism.",
+    "Routes into work": "More young people get a supported internship.",
+}
 
 
 def load() -> None:
@@ -25,6 +30,8 @@ def load() -> None:
 
     data = _build_file()
     Document.objects.create(title="Sample Word file to import", file=ContentFile(data, name="travel-training.docx"))
+    strategy = ContentFile(_build_strategy(), name="autism-strategy.docx")
+    Document.objects.create(title="Sample strategy to import from Word", file=strategy)
     content = WordContent(read_word(data).html)
     parts = content.apply_choices(
         dict.fromkeys(content.get_bold_lines(), "h3"), dict.fromkeys(content.get_pictures(), "A bus at a bus stop")
@@ -54,6 +61,26 @@ def _build_file() -> bytes:
             cell.text = text
     table.cell(1, 1).merge(table.cell(2, 1))
     word.add_picture(BytesIO(read_original(illustration("bus"))), width=docx.shared.Cm(12))
+    file = BytesIO()
+    word.save(file)
+    return file.getvalue()
+
+
+def _build_strategy() -> bytes:
+    """Return a file with two lists, either of which the preview offers as the priorities."""
+    import docx  # noqa: PLC0415 (slow to import)
+
+    word = docx.Document()
+    word.add_paragraph("Autism strategy", "Title")
+    word.add_paragraph("This invented strategy says how we will support autistic children and young people.")
+    word.add_heading("What families told us")
+    for text in ("Waits are too long", "School can be overwhelming"):
+        word.add_paragraph(text, "List Bullet")
+    word.add_heading("Our priorities")
+    for title, text in PRIORITIES.items():
+        item = word.add_paragraph(style="List Number")
+        item.add_run(title).bold = True
+        item.add_run(f": {text}")
     file = BytesIO()
     word.save(file)
     return file.getvalue()

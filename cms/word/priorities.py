@@ -45,9 +45,9 @@ class Candidate:
 def find_candidates(parts: list[Part], bold_lines: Collection[int]) -> dict[Candidate, str]:
     """Return the candidates in the document's order, with their names. `bold_lines` are positions."""
     tags = dict(_parse(parts))
-    found = [*_find_lists(tags), *_find_numbered(tags), *_find_subheadings(tags), *_find_labelled_headings(tags)]
-    found.sort(key=lambda candidate: candidate.position)
     headings = {position: tag for position, tag in tags.items() if tag.name in _HEADINGS or position in bold_lines}
+    found = [*_find_lists(tags), *_find_numbered(tags), *_find_subheadings(tags), *_find_labelled_headings(headings)]
+    found.sort(key=lambda candidate: candidate.position)
     return {candidate: _describe(candidate, headings) for candidate in found if _fits_cards(candidate)}
 
 
@@ -129,11 +129,11 @@ def _find_subheadings(tags: Tags) -> Iterator[Candidate]:
 
 
 def _find_labelled_headings(tags: Tags) -> Iterator[Candidate]:
-    """Find main headings that start with the same word and then a number, such as "Priority 1"."""
+    """Find main headings and bold lines that start with the same word and then a number, such as "Priority 1"."""
     groups = defaultdict(list)
     for position, tag in tags.items():
         word, _, rest = _strip_number(tag.text).partition(" ")
-        if tag.name == "h2" and rest[:1].isdecimal():
+        if tag.name in ("h2", "p") and rest[:1].isdecimal():
             groups[word].append(position)
     for positions in groups.values():
         yield _repeat_headings("headings", positions, tags)

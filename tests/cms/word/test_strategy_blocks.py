@@ -163,7 +163,15 @@ def test_list_that_cards_cannot_hold_stays_below_them(edition, url, upload, conf
     assert all(words in text for words in ("for all", "Detail", "too"))
 
 
-def test_bold_lines_are_offered_while_they_are_headings(edition, url, client, upload, confirm):
+def test_bold_lines_that_count_themselves_are_offered(edition, url, upload, confirm):
+    file = word_file(bold("Aim 1: Early help"), p("Why."), bold("Aim 2: Inclusion"), bold("Money"))
+
+    choose_only_candidate(upload(url, file), confirm)
+
+    assert body(edition)[0] == cards("Early help", "Inclusion")
+
+
+def test_bold_lines_are_offered_while_they_are_headings(edition, url, upload, confirm):
     first = upload(url, word_file(bold("Early help"), p("Why."), bold("Inclusion")))
     preview = confirm(first, bold_lines="h3", confirm="")
 
