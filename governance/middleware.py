@@ -8,8 +8,8 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-from django.http import HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import render
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import redirect, render
 from django.urls import reverse
 from wagtail.admin.auth import permission_denied
 from wagtail.documents import get_document_model
@@ -20,7 +20,7 @@ from governance.privacy.hiding.figures import FigureReader, read_figures_as
 from governance.privacy.hiding.reader import as_officer, as_the_public
 from governance.privacy.redaction import permissions as redaction_permissions
 from governance.privacy.redaction.permissions import OfficerRedactor
-from governance.ui.public.slugs import GoneError
+from governance.ui.public.slugs import GoneError, find_renamed_url
 from signpost.blocks.choosers import is_private_file
 
 
@@ -87,5 +87,9 @@ class PublicReadingMiddleware:
         return response
 
     def process_exception(self, request: HttpRequest, exception: Exception) -> HttpResponse | None:
-        """Return 410 for a redacted URL, without revealing what was there."""
-        return render(request, "410.html", status=410) if isinstance(exception, GoneError) else None
+        """Return 410 for a redacted URL, without revealing what was there. Redirect a renamed document's old URLs."""
+        if isinstance(exception, GoneError):
+            return render(request, "410.html", status=410)
+        if isinstance(exception, Http404) and (url := find_renamed_url(request)):
+            return redirect(url, permanent=True)
+        return None

@@ -52,6 +52,7 @@ _EVERYDAY: dict[str, tuple[str, ...]] = {
         *_MODERATION,
         "wagtailadmin_explore_root",
         "guides:index",
+        "drafts:index",
         "reviews:overview",
         "imports:index",
         _ALERT_BANNERS,

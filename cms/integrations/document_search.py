@@ -35,7 +35,7 @@ from governance.privacy.hiding import reader
 from governance.signals import record_changed
 from localoffer.listings.presenters.text import opening_sentences
 from search import registry
-from search.documents import CONSULTATION, MAIN_PLAN, PRIORITY, STRATEGY, SearchDocument
+from search.documents import CONSULTATION, MAIN_PLAN, NAMES, PRIORITY, STRATEGY, SearchDocument
 from search.indexing import outbox
 from signpost.dates import format_date
 
@@ -70,21 +70,22 @@ def build_strategy_documents(pks: Collection[int] | None) -> list[SearchDocument
 
 
 def _build_strategy(document: Document, edition: Edition, pin: Pin | None) -> SearchDocument:
-    """If there is no snapshot or file to read, the result leads to the document's overview."""
     text = BeautifulSoup(pin.html, "html.parser").get_text(" ") if pin else ""
     prior = prior_approvals.find_with_public_file(edition)
     if prior:
         text = prior_approvals.read_text(prior)
+    version_title = pin.title if pin else edition.title
     return SearchDocument(
         id=f"{STRATEGY}:{document.pk}",
         kind=STRATEGY,
-        url=(edition if pin or prior else document).get_absolute_url(),
+        url=document.get_absolute_url(),
         title=document.title,
         summary=f"{document.summary} {edition.age_notice(timezone.localdate())}".strip(),
-        other_names=pin.title if pin else edition.title,
+        other_names=version_title,
         terms=document.get_kind_display(),
         body=f"{document.summary}\n{text}",
         reach="city",
+        card={NAMES: version_title},
     )
 
 

@@ -68,6 +68,8 @@ _ACCOUNTS = {
 _DOCUMENTS = {
     "document.created": "added the document {what}",
     "document.amended": "edited the details of {what}",
+    "document.renamed": "changed the name or web address of {what}",
+    "edition.name_chosen": "chose the name of the series for {what}",
     "document.readdressed": "removed the title from the URL of {what}",
     "document.discarded": "discarded the document {what}",
     "edition.discarded": "discarded the draft {what}",

@@ -7,7 +7,17 @@ from wagtail.models import Page
 from wagtail.permissions import register_permission_policy
 
 from governance.documents import attachments, permissions
-from governance.documents.admin import actions, history, home_tasks, page_editor, progress, saved_drafts, start, views
+from governance.documents.admin import (
+    actions,
+    editor_list,
+    history,
+    home_tasks,
+    page_editor,
+    progress,
+    saved_drafts,
+    start,
+    views,
+)
 from governance.documents.admin.page_button import edition_button
 from governance.documents.admin.registers import ReviewRegisterViewSet
 from governance.documents.public import versions
@@ -55,10 +65,13 @@ site.admin_urls.add(
 
 # Editors can open these without a governance role.
 _DRAFT_URLS = [
+    path("", editor_list.index, name="index"),
     path("new/", start.StartView.as_view(), name="start"),
     path("<int:pk>/", progress.progress, name="progress"),
 ]
 features.admin_urls.add(path("drafts/", include((_DRAFT_URLS, "drafts"))))
+_sidebar = features.MenuGroup("register_admin_menu_item", editor_list.is_editor)
+_sidebar.add("Strategies", "drafts:index", icon="doc-full", order=145)
 
 site.public_urls.add(
     path("strategies/", public_views.documents, name="documents"),

@@ -34,6 +34,12 @@ def suggest_details(last: Edition, today: date) -> dict[str, str]:
     return {"title": title, "period": period}
 
 
+def remove_years(title: str) -> str:
+    """Return the words before a title's first year, or the whole title if it starts with one."""
+    words = _YEAR.split(title)[0]
+    return words.rstrip(" ,:(–-") or title
+
+
 def _list_years(period: str) -> list[int]:
     years = []
     for year, _, short_year in _YEAR.findall(period):

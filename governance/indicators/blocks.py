@@ -40,7 +40,7 @@ class IndicatorChartBlock(LiveBlock):
         return {
             "title": indicator.title,
             "url": indicator.get_absolute_url(),
-            "chart": _data_url(charts.render_chart(series, "png")) if series.has_chart else "",
+            "chart": _data_url(charts.render_chart(series, "png", charts.NARROW)) if series.has_chart else "",
             "description": series.description if series.has_chart else "",
             "columns": table.columns,
             "rows": table.rows,

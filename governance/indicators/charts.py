@@ -1,7 +1,7 @@
 """Draw the chart of an indicator or a measure, as SVG for pages or PNG for documents.
 
-Lines differ in marker and dash as well as colour. The narrow layout stays legible at 330 pixels, and suits half the
-width of a printed page. The wide layout is for a desktop.
+Lines differ in marker and dash as well as colour. The layouts for screens have the width of the site's column and its
+16 pixel text. The one for reports suits half the width of a printed page.
 """
 
 import io
@@ -9,12 +9,14 @@ import math
 import re
 import textwrap
 import threading
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Container, Sequence
+from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any, Literal
+
+from lxml import etree
 
 from governance.indicators.periods import MONTHS, Period, list_periods
 from governance.indicators.series import Line, Point, Series
@@ -26,7 +28,12 @@ if TYPE_CHECKING:
 
 Format = Literal["svg", "png"]
 
-TEXT_LINE_INCHES = 0.27
+PIXELS_PER_INCH = 96
+POINTS_PER_INCH = 72
+LINE_SPACING = 1.5
+TEXT_COLOUR = "#0b0c0c"
+# An SVG's text is set by the browser, in the fonts that `frontend/scss/_design-system.scss` names.
+SITE_FONTS = '-apple-system, BlinkMacSystemFont, "Segoe UI", Roboto, "Liberation Sans", "Noto Sans", arial, sans-serif'
 MAX_MARKERS = 20
 # Colours from the Government Analysis Function's accessible palette.
 LINE_STYLES: tuple[dict[str, Any], ...] = (
@@ -41,7 +48,13 @@ LINE_STYLES: tuple[dict[str, Any], ...] = (
 ESTIMATE_STYLE = len(LINE_STYLES) - 2
 PROJECTION_STYLE = len(LINE_STYLES) - 1
 RC_PARAMS: dict[Any, Any] = {
-    "font.size": 13,
+    "font.family": "sans-serif",
+    # The first that is installed measures the text, and draws it in a PNG. Matplotlib supplies the last.
+    "font.sans-serif": ["Liberation Sans", "Arial", "DejaVu Sans"],
+    "svg.fonttype": "none",
+    "text.color": TEXT_COLOUR,
+    "xtick.color": TEXT_COLOUR,
+    "ytick.color": TEXT_COLOUR,
     "text.parse_math": False,
     "svg.hashsalt": "signpost",
     "axes.spines.top": False,
@@ -60,13 +73,22 @@ class Layout:
     max_ticks: int
     label_characters: int
     legend_columns: int
+    font_points: int = 12
+    # A web page names the chart in the heading above it.
+    has_title: bool = False
 
     def wrap(self, text: str, columns: int = 1) -> str:
         return textwrap.fill(text, self.label_characters // columns)
 
 
-NARROW = Layout(width_inches=5, panel_inches=2.8, max_ticks=4, label_characters=36, legend_columns=1)
-WIDE = Layout(width_inches=8, panel_inches=3.4, max_ticks=7, label_characters=64, legend_columns=2)
+NARROW = Layout(330 / PIXELS_PER_INCH, panel_inches=2.3, max_ticks=3, label_characters=34, legend_columns=1)
+WIDE = Layout(630 / PIXELS_PER_INCH, panel_inches=3, max_ticks=7, label_characters=66, legend_columns=2)
+REPORT = Layout(5, panel_inches=2.8, max_ticks=4, label_characters=36, legend_columns=1, font_points=13, has_title=True)
+
+
+def choose_layout(query: Container[str]) -> Layout:
+    """Return the layout for a screen, given the query string of the chart's URL."""
+    return WIDE if "wide" in query else NARROW
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,11 +112,16 @@ class Panel:
     note: str = ""
     # The period at each position. Empty if the positions are days.
     periods: tuple[Period, ...] = ()
+    # What to draw in place of the title, under a page's heading.
+    subtitle: str = ""
+
+    def get_heading(self, layout: Layout) -> str:
+        return layout.wrap(self.title if layout.has_title else self.subtitle)
 
 
-def render_chart(series: Series, image_format: Format = "svg", *, wide: bool = False) -> bytes:
+def render_chart(series: Series, image_format: Format, layout: Layout = REPORT) -> bytes:
     """Draw a series for which `has_chart` is true. Use `series.description` as the alternative text."""
-    return draw(build_panels(series), image_format, wide=wide)
+    return draw(build_panels(series), image_format, layout)
 
 
 def build_panels(series: Series) -> tuple[Panel, ...]:
@@ -110,12 +137,14 @@ def build_panels(series: Series) -> tuple[Panel, ...]:
     periods = {point.period for line in (*series.lines, *lines.values()) for point in line.points}
     if frequency := series.indicator.frequency:  # so that a month with no reading leaves a gap
         periods.update(list_periods(frequency, min(periods).start, max(periods).start))
-    panels = [_build_panel(_get_title(series.indicator), unit, lines, sorted(periods))]
+    panel = _build_panel(_get_title(series.indicator), unit, lines, sorted(periods))
+    panels = [replace(panel, subtitle=_get_subtitle(series.indicator))]
     if growth := series.growth:
         council, *others = growth.lines
         lines = {0: council, **dict(enumerate(others, start=len(series.own_lines)))}
         compared = sorted({point.period for line in growth.lines for point in line.points})
-        panels.append(_build_panel(growth.title, Unit.NUMBER, lines, compared, starts_at_zero=False))
+        panel = _build_panel(growth.title, Unit.NUMBER, lines, compared, starts_at_zero=False)
+        panels.append(replace(panel, subtitle=growth.title))
     return tuple(panels)
 
 
@@ -138,11 +167,23 @@ def build_target_panel(
     figures = [value for values in lines.values() for _, value in values if value is not None]
     is_zoomed = bool(figures) and max(figures) / 2 < min(figures) < max(figures)
     note = "The scale does not start at zero" if is_zoomed else ""
-    return Panel(_get_title(indicator), indicator.unit, ticks, tuple(traces), starts_at_zero=not is_zoomed, note=note)
+    return Panel(
+        _get_title(indicator),
+        indicator.unit,
+        ticks,
+        tuple(traces),
+        starts_at_zero=not is_zoomed,
+        note=note,
+        subtitle=_get_subtitle(indicator),
+    )
 
 
 def _get_title(indicator: Indicator) -> str:
     return indicator.title + (" (invented data)" if indicator.is_invented else "")
+
+
+def _get_subtitle(indicator: Indicator) -> str:
+    return "Invented data" if indicator.is_invented else ""
 
 
 def _build_panel(
@@ -167,37 +208,36 @@ def _make_trace(label: str, style: int, values: list[tuple[int, Decimal | None]]
 
 
 @lru_cache(maxsize=128)
-def draw(panels: tuple[Panel, ...], image_format: Format, *, wide: bool = False) -> bytes:
+def draw(panels: tuple[Panel, ...], image_format: Format, layout: Layout = REPORT) -> bytes:
     # Imported here because it is slow to load and most processes never draw a chart.
     import matplotlib as mpl  # noqa: PLC0415
     from matplotlib.figure import Figure  # noqa: PLC0415
 
-    layout = WIDE if wide else NARROW
     columns = layout.legend_columns
     heights = [_measure_height(panel, layout) for panel in panels]
     output = io.BytesIO()
-    with _lock, mpl.rc_context(RC_PARAMS):
+    with _lock, mpl.rc_context(RC_PARAMS | {"font.size": layout.font_points}):
         figure = Figure(figsize=(layout.width_inches, sum(heights)), layout="constrained")
         sections = figure.subfigures(len(panels), squeeze=False, height_ratios=heights)[:, 0]
         for section, panel in zip(sections, panels, strict=True):
-            section.suptitle(layout.wrap(panel.title), x=0.01, ha="left", fontsize=13, fontweight="bold")
+            if heading := panel.get_heading(layout):
+                section.suptitle(heading, x=0.01, ha="left", fontsize="medium", fontweight="bold")
             axes = section.subplots()
             _plot(axes, panel, layout)
             labels = [layout.wrap(trace.label, columns) for trace in panel.traces]
-            section.legend(axes.lines, labels, loc="outside lower left", frameon=False, handlelength=3, ncols=columns)
+            section.legend(axes.lines, labels, loc="outside lower left", frameon=False, handlelength=2.5, ncols=columns)
         figure.savefig(output, format=image_format, dpi=200, metadata={"Date": None})
-    return _replace_inline_styles(output.getvalue()) if image_format == "svg" else output.getvalue()
+    return _restyle(output.getvalue()) if image_format == "svg" else output.getvalue()
 
 
 @lru_cache(maxsize=8)
-def draw_bars(names: tuple[str, str], rows: tuple[tuple[str, tuple[int, int]], ...], *, wide: bool = False) -> bytes:
+def draw_bars(names: tuple[str, str], rows: tuple[tuple[str, tuple[int, int]], ...], layout: Layout) -> bytes:
     """Draw a labelled pair of bars for each row, as SVG. The second bar is hatched as well as another colour."""
     import matplotlib as mpl  # noqa: PLC0415
     from matplotlib.figure import Figure  # noqa: PLC0415
 
-    layout = WIDE if wide else NARROW
     output = io.BytesIO()
-    with _lock, mpl.rc_context(RC_PARAMS):
+    with _lock, mpl.rc_context(RC_PARAMS | {"font.size": layout.font_points}):
         figure = Figure(figsize=(layout.width_inches, 0.6 + 0.7 * len(rows)), layout="constrained")
         axes = figure.subplots()
         for index, name in enumerate(names):
@@ -211,14 +251,15 @@ def draw_bars(names: tuple[str, str], rows: tuple[tuple[str, tuple[int, int]], .
         axes.invert_yaxis()
         figure.legend(loc="outside upper left", frameon=False, ncols=2)
         figure.savefig(output, format="svg", metadata={"Date": None})
-    return _replace_inline_styles(output.getvalue())
+    return _restyle(output.getvalue())
 
 
 def _measure_height(panel: Panel, layout: Layout) -> float:
     columns = layout.legend_columns
     legend = sum(len(layout.wrap(trace.label, columns).splitlines()) for trace in panel.traces)
-    lines = len(layout.wrap(panel.title).splitlines()) + math.ceil(legend / columns) + bool(panel.note)
-    return layout.panel_inches + TEXT_LINE_INCHES * lines
+    lines = len(panel.get_heading(layout).splitlines()) + math.ceil(legend / columns) + bool(panel.note)
+    line_inches = LINE_SPACING * layout.font_points / POINTS_PER_INCH
+    return layout.panel_inches + line_inches * lines
 
 
 def _plot(axes: "Axes", panel: Panel, layout: Layout) -> None:
@@ -234,7 +275,7 @@ def _plot(axes: "Axes", panel: Panel, layout: Layout) -> None:
         if not ticks or min(ticks) - position > span / layout.max_ticks:
             ticks[position] = textwrap.fill(label, 7, break_long_words=False)
     axes.set_xticks(list(ticks), list(ticks.values()))
-    axes.set_title(panel.note, loc="left", fontsize=13)
+    axes.set_title(panel.note, loc="left", fontsize="medium")
     axes.set_xlim(first - span / 12, last + span / 12)
     plotted = [value for trace in panel.traces for _, value in trace.values]
     if panel.starts_at_zero and min(plotted, default=0) >= 0:
@@ -252,12 +293,16 @@ def _format_tick(value: float, unit: str) -> str:
     return f"{number}%" if unit == Unit.PERCENT else number
 
 
-def _replace_inline_styles(svg: bytes) -> bytes:
-    """Turn CSS into presentation attributes, because the content security policy blocks inline styles."""
-
-    def to_attributes(match: re.Match[str]) -> str:
-        declarations = (declaration.partition(":") for declaration in match[1].split(";") if declaration.strip())
-        return "".join(f' {name.strip()}="{value.strip()}"' for name, _, value in declarations)
-
-    text = re.sub(r"<!--.*?-->|<style.*?</style>|<!DOCTYPE.*?>", "", svg.decode(), flags=re.DOTALL)
-    return re.sub(r' style="([^"]*)"', to_attributes, text).encode()
+def _restyle(svg: bytes) -> bytes:
+    """Use the site's fonts, and attributes in place of CSS, because the content security policy blocks inline styles."""
+    # `recover` drops any control character in a label, which XML does not allow.
+    root = etree.fromstring(svg, etree.XMLParser(recover=True, remove_comments=True, resolve_entities=False))
+    etree.strip_elements(root, "{*}style")
+    for element in root.iter():
+        for declaration in element.attrib.pop("style", "").split(";"):
+            name, _, value = declaration.partition(":")
+            if value:
+                element.set(name.strip(), value.strip())
+    for text in root.iter("{*}text"):
+        text.set("font-family", SITE_FONTS)
+    return etree.tostring(root, encoding="utf-8")

@@ -43,7 +43,8 @@ def chart(request: HttpRequest, slug: str) -> HttpResponse:
     series = selectors.get_series(_get_indicator(slug))
     if not series.has_chart:
         raise Http404
-    return HttpResponse(charts.render_chart(series, wide="wide" in request.GET), content_type="image/svg+xml")
+    svg = charts.render_chart(series, "svg", charts.choose_layout(request.GET))
+    return HttpResponse(svg, content_type="image/svg+xml")
 
 
 @require_safe
@@ -53,9 +54,8 @@ def measure_chart(request: HttpRequest, pk: int) -> HttpResponse:
     if priority.year in revisions_of(priority.year):
         for progress in measures.for_priority(priority):
             if progress.measure.pk == pk:
-                return HttpResponse(
-                    progress.render_chart("svg", wide="wide" in request.GET), content_type="image/svg+xml"
-                )
+                svg = progress.render_chart("svg", charts.choose_layout(request.GET))
+                return HttpResponse(svg, content_type="image/svg+xml")
     raise Http404
 
 

@@ -87,9 +87,9 @@ class MeasureProgress:
         """The URL of today's public chart. For a closed round, use `render_chart`."""
         return reverse("governance:measure-chart", args=[self.measure.pk])
 
-    def render_chart(self, image_format: charts.Format = "png", *, wide: bool = False) -> bytes:
+    def render_chart(self, image_format: charts.Format = "png", layout: charts.Layout = charts.REPORT) -> bytes:
         targets = [(target.due_on, target.value) for target in (self.trajectory.baseline, *self.targets)]
-        return charts.draw((charts.build_target_panel(self.indicator, self.points, targets),), image_format, wide=wide)
+        return charts.draw((charts.build_target_panel(self.indicator, self.points, targets),), image_format, layout)
 
 
 ByPriority = dict[int, list[MeasureProgress]]

@@ -10,8 +10,9 @@ from django.db.models import Model
 from django.utils import timezone
 from django.utils.text import capfirst
 
+from governance.documents.renaming import select_by_any_slug
 from governance.indicators.values import MAX_VALUE, validate_value
-from governance.models import Document, Indicator, Measure, PlanYear, ReportingRound
+from governance.models import Indicator, Measure, PlanYear, ReportingRound
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
@@ -30,7 +31,7 @@ def validate_plan_dates(starts_on: date, ends_on: date) -> list[str]:
 def validate_plan_slug(slug: str) -> list[str]:
     if not re.fullmatch(r"[-\w]+", slug, re.ASCII):
         return [ErrorDetail("Enter a web address of letters, numbers and hyphens.", code="invalid_slug")]
-    if re.fullmatch(r"indicators|\d{4}-\d\d", slug) or Document.objects.filter(slug=slug).exists():
+    if re.fullmatch(r"indicators|\d{4}-\d\d", slug) or select_by_any_slug(slug).exists():
         return [ErrorDetail(f"The web address “{slug}” is already in use. Enter a different one.", code="slug_taken")]
     return []
 

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from search.backends import embedded_engine, local_engine
-from search.documents import NAMES, STUB, TRANSLATION
+from search.documents import NAMES, STRATEGY, STUB, TRANSLATION
 from search.lib import analysis
 from search.lib.language_codes import ENGLISH
 from search.query import BACKFILL_THRESHOLD, Cutoff, Hit, SearchRequest, SearchResult
@@ -12,6 +12,7 @@ from search.query import BACKFILL_THRESHOLD, Cutoff, Hit, SearchRequest, SearchR
 def find_exact_titles(result: SearchResult, request: SearchRequest) -> list[Hit]:
     """Return the open results, apart from stubs, whose title or one of whose `NAMES` is the query.
 
+    A query about the council's plans names each strategy that has all its words in one name, in any order.
     With few results, a title that contains the query also counts, unless that is one word in several titles.
     A query in another language names the pages that it finds in that language, which have no English to score.
     """
@@ -21,13 +22,24 @@ def find_exact_titles(result: SearchResult, request: SearchRequest) -> list[Hit]
     matches = [hit for hit in (*result.hits, *_find_later_pages(result, request)) if hit.fits_all and not hit.closed]
     if request.language != ENGLISH:
         return [hit for hit in matches if hit.kind == TRANSLATION]
-    named = [hit for hit in matches if name in map(_normalise, [hit.title, *hit.card.get(NAMES, "").splitlines()])]
+    named = [hit for hit in matches if name in _list_names(hit)]
+    if request.with_decisions and not named:
+        named = [hit for hit in matches if hit.kind == STRATEGY and _is_named_by_words(hit, name)]
     if stubs := named and embedded_engine().find_having("focus", (STUB,), [hit.id for hit in named]):
         return [hit for hit in named if hit.id not in stubs]
     if named or result.total >= BACKFILL_THRESHOLD:
         return named
     within = [hit for hit in matches if name in _normalise(hit.title)]
     return within if len(within) == 1 or len(name.split()) > 1 else []
+
+
+def _list_names(hit: Hit) -> list[str]:
+    return [_normalise(name) for name in (hit.title, *hit.card.get(NAMES, "").splitlines())]
+
+
+def _is_named_by_words(hit: Hit, query: str) -> bool:
+    words = set(query.split())
+    return any(words <= set(name.split()) for name in _list_names(hit))
 
 
 def _find_later_pages(result: SearchResult, request: SearchRequest) -> tuple[Hit, ...]:

@@ -10,7 +10,7 @@ from django.views.decorators.http import require_safe
 from wagtail.admin.auth import user_passes_test
 
 from cms.integrations.sufficiency import actions
-from governance.indicators.charts import draw_bars
+from governance.indicators.charts import choose_layout, draw_bars
 from governance.indicators.selectors import load_series
 from governance.lib.csv_export import csv_response
 from governance.ui.action_view import GovernanceActionView
@@ -65,7 +65,7 @@ def chart(request: HttpRequest) -> HttpResponse:
     )
     if not rows:
         raise Http404
-    svg = draw_bars(("Places", "Pupils"), rows, wide="wide" in request.GET)
+    svg = draw_bars(("Places", "Pupils"), rows, choose_layout(request.GET))
     return HttpResponse(svg, content_type="image/svg+xml")
 
 

@@ -13,7 +13,7 @@ from wagtail.models import Page
 from governance.core import permissions
 from governance.core.ledger import chain
 from governance.core.ledger.actors import Actor
-from governance.documents import approval_status
+from governance.documents import approval_status, renaming
 from governance.documents.actions import snapshots
 from governance.documents.drafting import comments
 from governance.documents.pages import GovernedPage
@@ -51,10 +51,15 @@ def validate_create_document(*, slug: str, overseen_by: Body | None = None, by: 
     reasons: list[str] = []
     if isinstance(by, Person) and overseen_by is not None:
         reasons += permissions.validate_post(by, post=Post.LEAD_OFFICER, body=overseen_by, on=timezone.localdate())
-    if Document.objects.filter(slug=slug).exists():
-        message = f"A document with the web address “{slug}” already exists. Choose a different web address."
-        reasons.append(ErrorDetail(message, code="document_slug_taken"))
-    return reasons
+    return reasons + _validate_slug(slug)
+
+
+def _validate_slug(slug: str, document: Document | None = None) -> list[str]:
+    """Refuse another document's slug. A former one counts, because it still redirects."""
+    if all(owner == document for owner in renaming.select_by_any_slug(slug)):
+        return []
+    message = f"A document with the web address “{slug}” already exists. Choose a different web address."
+    return [ErrorDetail(message, code="document_slug_taken")]
 
 
 def amend_document(
@@ -95,6 +100,39 @@ def validate_amend_document(*, document: Document, by: Person, overseen_by: Body
                 code="document_has_exempt_text",
             )
         )
+    return reasons
+
+
+def rename_document(*, edition: Edition, title: str, slug: str, by: Person) -> Document:
+    """Set the name and web address of the edition's document. The former address redirects to the new one."""
+    with chain.write_transaction():
+        document = Document.objects.select_for_update().get(pk=edition.document_id)
+        raise_if_errors(validate_name_choice(edition=edition, by=by) + _validate_slug(slug, document))
+        document.title = title
+        document.slug = slug
+        chain.save_with_entry(document, action="document.renamed", by=by)
+        keep_document_name(edition=edition, by=by)
+        for pk in document.editions.order_by("pk").values_list("pk", flat=True):
+            record_changed.send(sender=Edition, pk=pk)
+        return document
+
+
+def keep_document_name(*, edition: Edition, by: Person) -> Edition:
+    """Record that the document's name suits this edition, which ends the offer to rename it."""
+    with chain.write_transaction():
+        edition = Edition.objects.select_for_update().get(pk=edition.pk)
+        raise_if_errors(validate_name_choice(edition=edition, by=by))
+        chain.append_row(edition, action=renaming.NAME_CHOSEN, by=by)
+        return edition
+
+
+def validate_name_choice(*, edition: Edition, by: Person) -> list[str]:
+    reasons = permissions.validate_document_lead(edition.document, by)
+    if edition.state != EditionState.IN_FORCE:
+        reasons.append(ErrorDetail("Only the version in force can give the series its name.", code="not_in_force"))
+    if not renaming.can_be_renamed(edition.document):
+        message = "An action plan keeps its web address. To change its name, select “Edit document details”."
+        reasons.append(ErrorDetail(message, code="plan_keeps_address"))
     return reasons
 
 

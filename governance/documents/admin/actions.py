@@ -8,6 +8,8 @@ from governance.documents.admin.forms import (
     AmendDocumentForm,
     AmendEditionForm,
     EndReviewForm,
+    KeepNameForm,
+    RenameDocumentForm,
     ReturnToEditorForm,
     ReviewForm,
 )
@@ -16,6 +18,7 @@ from governance.documents.admin.implication_forms import (
     RequireImplicationForm,
     ReviewImplicationsForm,
 )
+from governance.documents.admin.page.facts import SharedFacts
 from governance.documents.drafting import actions as drafting
 from governance.meetings.actions import private_session
 from governance.ui.buttons.base import Actions, RecordActionView
@@ -27,6 +30,25 @@ class AmendDocumentView(RecordActionView):
     action = staticmethod(editions.amend_document)
     validator = staticmethod(editions.validate_amend_document)
     success_message = "Updated: {object}."
+
+
+class RenameDocumentView(RecordActionView):
+    page_title = "Rename the series"
+    form_class = RenameDocumentForm
+    action = staticmethod(editions.rename_document)
+    validator = staticmethod(editions.validate_name_choice)
+    success_message = "Series renamed. Links to its old web address still work."
+
+
+class KeepNameView(RecordActionView):
+    page_title = "Keep the series’ name"
+    form_class = KeepNameForm
+    action = staticmethod(editions.keep_document_name)
+    validator = staticmethod(editions.validate_name_choice)
+    success_message = "The series keeps its name."
+
+    def is_listed(self) -> bool:
+        return SharedFacts(self.object).offers_renaming
 
 
 class SetReviewView(RecordActionView):
@@ -116,6 +138,8 @@ ACTIONS: Actions = {
         "begin-review": BeginReviewView,
         "end-review": EndReviewView,
         "edit": AmendEditionView,
+        "rename-series": RenameDocumentView,
+        "keep-name": KeepNameView,
         "return-to-editor": ReturnToEditorView,
         "make-public": MakeTextPublicView,
         "implication": RecordImplicationsView,

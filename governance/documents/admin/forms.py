@@ -11,7 +11,7 @@ from django.utils.text import slugify
 from governance.documents.actions.editions import get_page_models
 from governance.documents.approval_status import BEGUN
 from governance.documents.drafting import actions, permissions
-from governance.documents.next_edition import suggest_details
+from governance.documents.next_edition import remove_years, suggest_details
 from governance.documents.pages import GovernedPage
 from governance.models import Body, Document, Edition
 from governance.privacy.hiding.reader import redacted_rows_filter
@@ -124,6 +124,29 @@ class AmendDocumentForm(ActionModelForm):
         fields = ["title", "overseen_by", "summary", "review_months"]
         labels = {"overseen_by": "Responsible board"}
         help_texts = {"overseen_by": "This board’s lead officer writes future drafts."}
+
+
+class RenameDocumentForm(BaseActionForm):
+    title = forms.CharField(
+        max_length=200, label="Name of the series", help_text="It covers every version, so leave out the years."
+    )
+    slug = forms.SlugField(
+        max_length=100,
+        label="Web address",
+        help_text="The end of the web address, after /strategies/. Links to the old address will lead to this one.",
+    )
+
+    def configure(self, about: Edition) -> None:
+        document = about.document
+        self.intro = f"The series is now called “{document}”, at {document.get_absolute_url()}."
+        name = remove_years(about.title)
+        self.suggest("title", name)
+        self.suggest("slug", slugify(name)[:100] or document.slug)
+
+
+class KeepNameForm(BaseActionForm):
+    def configure(self, about: Edition) -> None:
+        self.intro = f"The series will still be called “{about.document}”. You can rename it later."
 
 
 class AmendEditionForm(ActionModelForm):

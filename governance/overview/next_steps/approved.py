@@ -22,6 +22,7 @@ from governance.scrutiny.call_in.admin import next_step as call_in_steps
 from governance.states import CORRECTABLE
 from governance.ui.record_urls import get_detail_url
 from signpost.dates import format_date
+from signpost.home.tasks import Group
 
 
 def iter_correction_steps(facts: SharedFacts, today: date) -> Iterator[EditionStep]:
@@ -75,6 +76,16 @@ def get_start_step(edition: Edition, today: date) -> EditionStep:
             if notice := call_in_steps.find_notice_step(decision, today):
                 return notice
     return replace(step, detail="This document has been approved, but is not in force yet.")
+
+
+def get_rename_step(edition: Edition, today: date) -> EditionStep:
+    return replace(
+        build_lead_step(edition, today, Job.RENAME_SERIES),
+        url=get_action_url(edition, "rename-series"),
+        detail=f"This version is in force, but the public still finds it under “{edition.document}”.",
+        actions=("rename-series", "keep-name"),
+        group=Group.HOUSEKEEPING,
+    )
 
 
 def get_review_step(facts: SharedFacts, today: date) -> EditionStep:

@@ -88,5 +88,13 @@ def _get_due_on(facts: SharedFacts) -> date | None:
         return workshop.held_on
     if workshop and workshop.draft_due_on and facts.last_submission is None:
         return workshop.draft_due_on
+    return _get_review_deadline(facts)
+
+
+def _get_review_deadline(facts: SharedFacts) -> date | None:
+    """A review date that had passed before the draft was started is not one that the draft can miss."""
     in_force = facts.find_other_edition(EditionState.IN_FORCE)
-    return in_force.review_due_on if in_force else None
+    due_on = in_force.review_due_on if in_force else None
+    if due_on is None or due_on < facts.loader.started_on[facts.edition.pk]:
+        return None
+    return due_on

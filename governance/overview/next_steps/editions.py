@@ -33,6 +33,8 @@ def iter_steps(facts: SharedFacts, today: date, *, officer: Officer | None = Non
         yield approved.get_start_step(edition, today)
     elif edition.state == EditionState.IN_FORCE:
         yield plans.find_step(edition, today) or approved.get_review_step(facts, today)
+        if facts.offers_renaming:
+            yield approved.get_rename_step(edition, today)
     elif facts.open_submission:
         yield from boards.iter_steps(facts, facts.open_submission, today, officer=officer)
     elif facts.submission:

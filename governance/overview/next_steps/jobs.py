@@ -72,6 +72,7 @@ class Job(Enum):
     RESEND_CORRECTION = "Resend or withdraw a returned correction", "Open correction"
     CHECK_UPLOAD = "Check a document already in force", "Check document"
     RESEND_UPLOAD = "Correct or withdraw a returned document", "Open document"
+    RENAME_SERIES = "Rename the series to match its new title", "Rename the series"
     SET_REVIEW_DATE = "Set a review date", "Set review date"
     START_REVIEW = "Review the document in force", "Start review"
     CLOSE_REVIEW = "Close the review or start a new version", "Close review with no changes"

@@ -7,6 +7,7 @@ from django.utils import timezone
 
 from cms.integrations.document_search import build_priority_documents
 from governance.coproduction.consultations.actions import circulations, consultations
+from governance.documents.actions.editions import amend_document
 from governance.models import Post, Withholding
 from governance.plan.actions import amendments, content, strategy
 from governance.privacy.redaction.actions import lift, withhold
@@ -53,7 +54,22 @@ def test_a_strategy_is_found_only_once_every_board_has_approved_it(client, cast,
 
     rounds.decide(cast, edition)
 
-    assert find(client, "trampoline") == find(client, "strategy") == [edition.get_absolute_url()]
+    assert find(client, "trampoline") == find(client, "strategy") == [edition.document.get_absolute_url()]
+
+
+@pytest.mark.parametrize("query", ["send strategy", "strategy for send", "belonging strategy"])
+def test_a_strategy_comes_before_the_decisions_about_it(client, cast, query):
+    edition = rounds.draft_titled(cast, "Belonging: a SEND strategy for families")
+    page = rounds.page_of(edition)
+    page.title = edition.title
+    page.save_revision(user=cast.lead.user)
+    amend_document(document=edition.document, title="SEND and AP strategy", overseen_by=cast.board, by=cast.lead)
+    rounds.adopt(cast, edition)
+
+    first, *others = client.get("/local-offer/search.json", {"q": query}).json()["results"]
+
+    assert first["url"] == edition.document.get_absolute_url()
+    assert "decision" in [other["kind"] for other in others]
 
 
 def test_later_edits_and_drafts_are_not_indexed(client, cast, edition):

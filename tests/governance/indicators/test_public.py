@@ -4,8 +4,10 @@ from datetime import date
 from decimal import Decimal
 
 import pytest
+from django.conf import settings
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
+from lxml import etree
 from wagtail.models import Site
 
 from cms.models import SiteSettings
@@ -156,9 +158,28 @@ def test_the_chart_is_an_svg_without_inline_styles_or_a_png(client):
     assert response["Content-Type"] == "image/svg+xml"
     assert b'stroke="#12436d"' in response.content
     assert b"style" not in response.content
-    assert b"script" not in response.content
+    assert b"<script" not in response.content
     assert client.get("/plan/indicators/plans.svg", headers={"If-None-Match": response["ETag"]}).status_code == 304
     assert charts.render_chart(selectors.get_series(indicator), "png").startswith(b"\x89PNG")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("query", "column_pixels"), [("", 330), ("?wide", 630)])
+def test_a_charts_text_has_the_sites_font_and_size(client, query, column_pixels):
+    name = 'Coventry style="a\x0b <b>'
+    load(row(2023, 10), row(2024, 15))
+    trace = charts.Trace(name, 0, ((0, 1.0),))
+    awkward = charts.draw((charts.Panel("Plans", "count", ((0, "2024"),), (trace,)),), "svg", charts.WIDE)
+    stylesheet = (settings.BASE_DIR / "frontend/scss/_design-system.scss").read_text()
+
+    svg = etree.fromstring(client.get(f"/plan/indicators/plans.svg{query}").content)
+
+    scale = column_pixels / float(svg.get("viewBox").split()[2])
+    texts = list(svg.iter("{*}text"))
+    assert {round(float(text.get("font-size").removesuffix("px")) * scale) for text in texts} == {16}
+    assert {text.get("font-family") for text in texts} == {charts.SITE_FONTS}
+    assert f"({charts.SITE_FONTS})" in stylesheet
+    assert 'Coventry style="a' in "".join(etree.fromstring(awkward).itertext())
 
 
 def test_a_local_reading_is_not_credited_to_the_source_of_the_imported_ones(client):

@@ -101,6 +101,11 @@ def draft(cast: Boards, words: str = "Every child is heard.", slug: str = "2026"
     return editions.create_edition(document=strategy, slug=slug, title=f"Strategy {slug}", page=page, by=cast.lead)
 
 
+def draft_titled(cast: Boards, title: str) -> Edition:
+    """Create a draft for 2030 that has a title of its own."""
+    return editions.amend_edition(edition=draft(cast, slug="2030"), title=title, period="2030", by=cast.lead)
+
+
 def submit(cast: Boards, edition: Edition) -> Submission:
     submission = submit_actions.submit_edition(
         edition=edition, route=cast.route, by=cast.lead, engagement_reason="They meet next term."

@@ -10,7 +10,7 @@ from django.urls import reverse
 
 from governance.core import permissions
 from governance.corrections.approved_text.actions import find_correctable_text
-from governance.documents import draft_diff, implications
+from governance.documents import draft_diff, implications, renaming
 from governance.documents.actions import snapshots
 from governance.documents.admin.page.loader import FactLoader
 from governance.documents.drafting.selectors import RETURNED, SENT
@@ -194,6 +194,16 @@ class SharedFacts:
         if self.item:
             return external_meetings.is_run_elsewhere(self.item.meeting)
         return self.open_submission is not None and self.open_submission.body.is_recorded_elsewhere
+
+    @property
+    def offers_renaming(self) -> bool:
+        """Whether it has replaced an edition with another title, and nobody has chosen the document's name since."""
+        if self.edition.state != EditionState.IN_FORCE or not renaming.can_be_renamed(self.edition.document):
+            return False
+        previous = self.find_other_edition(EditionState.SUPERSEDED, EditionState.LAPSED)
+        if previous is None or not renaming.has_new_title(self.edition, previous):
+            return False
+        return self.edition.pk not in self.loader.ids_with_name_chosen
 
     def find_other_edition(self, *states: EditionState) -> Edition | None:
         """Return the latest of the document's other editions that is in one of these states."""

@@ -5,12 +5,16 @@ from collections.abc import Collection
 from datetime import date
 from functools import cached_property
 
+from django.db.models import Min
+from django.utils import timezone
+
 from governance.approvals import selectors as approval_selectors
 from governance.approvals.public import Step, get_route_steps_by_edition
 from governance.approvals.route_choice import RouteChooser
 from governance.coproduction.selectors import groups_not_engaged_by_edition
+from governance.core.ledger.serializers import subject_of
 from governance.decisions.conditions import agenda_items
-from governance.documents import approval_status, implications
+from governance.documents import approval_status, implications, renaming
 from governance.documents.drafting.selectors import Handover, get_handovers
 from governance.meetings import papers
 from governance.models import (
@@ -22,6 +26,7 @@ from governance.models import (
     Engagement,
     InspectionCriterion,
     Judgement,
+    LedgerEntry,
     Meeting,
     Passage,
     PriorApproval,
@@ -49,6 +54,12 @@ class FactLoader:
     @cached_property
     def workshops(self) -> dict[int, Workshop]:
         return approval_selectors.get_workshops(self._editions)
+
+    @cached_property
+    def started_on(self) -> dict[int, date]:
+        versions = Edition.history.filter(id__in=[draft.pk for draft in self._drafts]).order_by()
+        first_saves = versions.values_list("id").annotate(Min("history_date"))
+        return {pk: timezone.localdate(saved_at) for pk, saved_at in first_saves}
 
     @cached_property
     def handovers(self) -> dict[int, Handover]:
@@ -98,6 +109,12 @@ class FactLoader:
         return {referral.submission.passage.edition_id: referral for referral in referrals if referral.submission}
 
     # Approval
+
+    @cached_property
+    def ids_with_name_chosen(self) -> set[int]:
+        ids = {subject_of(edition): edition.pk for edition in self._editions}
+        entries = LedgerEntry.objects.filter(subject__in=ids, action=renaming.NAME_CHOSEN)
+        return {ids[subject] for subject in entries.values_list("subject", flat=True)}
 
     @cached_property
     def route_steps(self) -> dict[int, tuple[Step, ...]]:

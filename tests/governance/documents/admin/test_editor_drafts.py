@@ -18,6 +18,7 @@ from governance.exceptions import ActionError
 from governance.models import Access, Appointment, Document, Edition, Post
 from governance.rules.types import Privacy
 from tests import accounts
+from tests.cms.admin.support import read_sidebar
 from tests.errors import raises_code
 from tests.governance.support import approval_rounds, officers
 from tests.governance.support.edition_page import module_data, page
@@ -27,6 +28,7 @@ __all__ = ["module_data"]  # imported fixtures
 pytestmark = pytest.mark.django_db
 
 START = "/admin/drafts/new/"
+STRATEGIES = "/admin/drafts/"
 TITLE = "Inclusion strategy"
 TASK = "Check the editor’s draft and submit it"
 
@@ -172,10 +174,44 @@ def test_exempt_draft_is_hidden_from_its_editor(cast, editor, user, draft):
 
     assert editor.get(progress(draft)).url == "/admin/"
     assert TITLE not in editor.get("/admin/").text + editor.get(f"{START}?page={draft.page_id}").text
+    assert TITLE not in editor.get(STRATEGIES).text
     assert draft.document not in editor.get(START).context["form"].fields["document"].queryset
     assert editor.post(reverse("add-document-version", args=[draft.document_id])).status_code == 404
     with raises_code(ActionError, "document_private"):
         actions.start_draft(document=draft.document, title="Next", period="2040", by=user)
+
+
+def test_the_sidebar_leads_an_editor_to_every_draft(editor, draft, edition):
+    assert read_sidebar(editor)["Strategies"] == STRATEGIES
+
+    shown = editor.get(STRATEGIES).text
+
+    for listed in (draft, edition):
+        assert f'<a href="{progress(listed)}">{listed.title}</a>' in shown
+        assert f"{START}?document={listed.document_id}" in shown
+    moderator = accounts.signed_in("Moderator")
+    assert "Strategies" not in read_sidebar(moderator)
+    assert moderator.get(STRATEGIES).url == "/admin/"
+
+
+def test_an_exempt_version_of_a_public_document_is_not_listed(cast, editor, edition):
+    approval_rounds.adopt(cast, edition)
+    exempt = approval_rounds.draft_titled(cast, "Closing Larkspur school")
+    privacy = Privacy(access=Access.NOT_FOR_PUBLICATION, closed_reason="Commercial terms.")
+    submit.submit_edition(
+        edition=exempt,
+        route=cast.route,
+        by=cast.lead,
+        privacy=privacy,
+        public_title="A contract",
+        engagement_reason="Later.",
+    )
+
+    shown = editor.get(STRATEGIES).text
+
+    assert progress(edition) in shown
+    assert "Larkspur" not in shown
+    assert progress(exempt) not in shown
 
 
 def test_other_roles_are_refused(draft, details):

@@ -126,3 +126,16 @@ def test_a_replacement_takes_over_the_review_and_its_deadline(cast, lead, editio
         assert "Start review" not in lead.get(url).text
     (task,) = todo.get_tasks(cast.lead)
     assert (task.subject, task.on, task.is_deadline) == (replacement, due_on, True)
+
+
+def test_a_draft_is_not_late_for_a_review_that_was_due_before_it_was_started(cast, edition):
+    approval_rounds.adopt(cast, edition)
+    reviews.set_review(edition=edition, review_by=timezone.localdate(), by=cast.lead)
+
+    with making.clock(timezone.now() + timedelta(days=1591)):
+        replacement = approval_rounds.draft(cast, slug="2027")
+        assert get_step(replacement).due_on is None
+        tracker = officers.words(officers.signed_in(cast.lead).get(reverse("governance_admin:editions")))
+
+    assert "1591" not in tracker
+    assert "Overdue" in tracker

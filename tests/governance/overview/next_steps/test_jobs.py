@@ -444,6 +444,14 @@ def keep_a_document_up_to_date(follow, cast):
     follow(Job.RESEND_CORRECTION, edition, cast, "lead")
 
 
+@covers({Job.RENAME_SERIES: "Rename the series"})
+def rename_a_series(follow, cast):
+    approval_rounds.adopt(cast, approval_rounds.draft(cast))
+    edition = approval_rounds.adopt(cast, approval_rounds.draft_titled(cast, "Belonging"))
+    reviews.set_review(edition=edition, review_by=in_days(365), by=cast.lead)
+    follow(Job.RENAME_SERIES, edition, cast, "lead")
+
+
 @covers({Job.CHECK_UPLOAD: "Accept and publish", Job.RESEND_UPLOAD: "Withdraw"})
 def correct_an_uploaded_document(follow, cast):
     board = making.board("Youth Board")

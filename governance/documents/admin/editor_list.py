@@ -1,0 +1,35 @@
+"""The "Strategies" screen, where an editor finds each document's version in force and its drafts."""
+
+from collections import defaultdict
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse
+from django.views.decorators.http import require_safe
+from wagtail.admin.auth import user_passes_test
+
+from governance.documents.actions.editions import get_page_models
+from governance.documents.drafting import actions, permissions, selectors
+from governance.documents.review_dates import UNDER_WAY
+from governance.models import Document, Edition
+from governance.privacy.redaction.permissions import can_read_draft, redactor_for
+from governance.states import EditionState
+from governance.ui.base import render_admin
+
+
+def is_editor(user: Any) -> bool:
+    return permissions.is_editor(user, actions.get_index_page())
+
+
+@require_safe
+@user_passes_test(is_editor)
+def index(request: HttpRequest) -> HttpResponse:
+    documents = permissions.get_readable_documents(request.user).filter(kind__in=get_page_models())
+    editions = Edition.objects.filter(document__in=documents, state__in=(EditionState.IN_FORCE, *UNDER_WAY))
+    editions = editions.exclude(redactor_for(request.user).kept_back("edition")).order_by("pk")
+    readable = [edition for edition in editions if can_read_draft(edition, request.user)]
+    versions = defaultdict(list)
+    for edition, status in selectors.describe_statuses(readable).items():
+        versions[edition.document_id].append((edition, status))
+    strategies_first = sorted(documents, key=lambda document: document.kind != Document.Kind.STRATEGY)
+    rows = [(document, versions[document.pk]) for document in strategies_first]
+    return render_admin(request, "governance/admin/documents/editor_list.html", "Strategies", rows=rows)

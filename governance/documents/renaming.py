@@ -1,0 +1,34 @@
+"""Suggest a document's new name when its versions change title, and find it from a web address that it used to have."""
+
+from django.db.models import Q, QuerySet
+
+from governance.documents.next_edition import remove_years
+from governance.models import Document, Edition
+from governance.privacy.hiding.reader import Redactor
+
+# The ledger entry of the edition for which the lead officer chose the document's name, whether or not it changed.
+NAME_CHOSEN = "edition.name_chosen"
+
+
+def can_be_renamed(document: Document) -> bool:
+    """An action plan's web address is also that of its pages under /plan/, which do not redirect."""
+    return document.kind != Document.Kind.ACTION_PLAN
+
+
+def has_new_title(edition: Edition, previous: Edition) -> bool:
+    """Return whether the title, apart from its years, is neither the previous edition's nor the document's."""
+    name = remove_years(edition.title).casefold()
+    old_names = [remove_years(title).casefold() for title in (previous.title, edition.document.title)]
+    return name not in old_names
+
+
+def select_by_any_slug(slug: str) -> QuerySet[Document]:
+    """Select the document that has this slug, or had it before."""
+    former_owners = Document.history.filter(slug=slug).values("id")
+    return Document.objects.filter(Q(slug=slug) | Q(pk__in=former_owners))
+
+
+def is_redacted_slug(document: Document, slug: str) -> bool:
+    """Return whether the public would not be shown this slug, if the document still had it."""
+    as_it_was = Document(pk=document.pk, slug=slug, overseen_by_id=document.overseen_by_id)
+    return Redactor().address(as_it_was) != slug
