@@ -19,6 +19,7 @@ from governance.core.permissions import INFORMATION_POSTS
 STATUTORY_OFFICER_ENTRIES = ("governance_admin:disclosure", "governance_admin:disposal")
 
 _TRACKER = "governance_admin:editions"
+_EDITORS_STRATEGIES = "drafts:index"
 _MEETINGS = "governance_admin:meetings"
 _DECISIONS = "decisions_admin:index"
 _SCRUTINY = "scrutiny_admin:index"
@@ -52,7 +53,7 @@ _EVERYDAY: dict[str, tuple[str, ...]] = {
         *_MODERATION,
         "wagtailadmin_explore_root",
         "guides:index",
-        "drafts:index",
+        _EDITORS_STRATEGIES,
         "reviews:overview",
         "imports:index",
         _ALERT_BANNERS,
@@ -89,8 +90,10 @@ def _get_everyday_urls(request: HttpRequest) -> set[str]:
         held = list(_EVERYDAY)
     else:
         held = [*roles.get_roles(user), *roles.get_post_roles(user)]
-    names = chain(_FOR_EVERY_ROLE, *(_EVERYDAY.get(role, ()) for role in held))
-    return {reverse(name) for name in set(names)}
+    names = set(chain(_FOR_EVERY_ROLE, *(_EVERYDAY.get(role, ()) for role in held)))
+    if user.is_superuser:  # Their sidebar is full, and the tracker lists the same documents.
+        names.remove(_EDITORS_STRATEGIES)
+    return {reverse(name) for name in names}
 
 
 def _walk_entries(request: HttpRequest, items: list[MenuItem]) -> Iterator[MenuItem]:

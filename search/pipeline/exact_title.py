@@ -38,8 +38,8 @@ def _list_names(hit: Hit) -> list[str]:
 
 
 def _is_named_by_words(hit: Hit, query: str) -> bool:
-    words = set(query.split())
-    return any(words <= set(name.split()) for name in _list_names(hit))
+    words = set(query.split()).difference(analysis.stop_words())
+    return bool(words) and any(words <= set(name.split()) for name in _list_names(hit))
 
 
 def _find_later_pages(result: SearchResult, request: SearchRequest) -> tuple[Hit, ...]:

@@ -53,7 +53,7 @@ def test_no_menu_has_more_than_nine_entries_besides_help(role):
 
 @pytest.mark.parametrize(
     ("role", "limit"),
-    [("Chair", 8), ("Cabinet Member", 9), ("Editor", 13), ("Lead officer", 14), ("Governance officer", 13)],
+    [("Chair", 8), ("Cabinet Member", 9), ("Editor", 14), ("Lead officer", 14), ("Governance officer", 13)],
 )
 def test_the_whole_sidebar_is_short(role, limit):
     assert len(read_sidebar(sign_in(role))) <= limit

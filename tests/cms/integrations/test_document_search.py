@@ -57,7 +57,7 @@ def test_a_strategy_is_found_only_once_every_board_has_approved_it(client, cast,
     assert find(client, "trampoline") == find(client, "strategy") == [edition.document.get_absolute_url()]
 
 
-@pytest.mark.parametrize("query", ["send strategy", "strategy for send", "belonging strategy"])
+@pytest.mark.parametrize("query", ["send strategy", "the strategy for send", "belonging strategy"])
 def test_a_strategy_comes_before_the_decisions_about_it(client, cast, query):
     edition = rounds.draft_titled(cast, "Belonging: a SEND strategy for families")
     page = rounds.page_of(edition)

@@ -1,11 +1,11 @@
 """Private indicators and small counts stay hidden in the charts of old snapshots and new ones."""
 
 import pytest
-from wagtail.models import Site
 
-from cms.models import SiteSettings, StrategyPage
+from cms.models import StrategyPage
+from governance.indicators.actions import save_indicator
 from governance.privacy.hiding.indicators import PRIVATE_NOTICE, hide_indicators, hide_small_counts
-from tests.governance.indicators.tables import load, row
+from tests.governance.indicators.tables import BY, load, row, set_council
 
 TITLE = "Young people who start a supported internship"
 RELEASE_8 = """<div class="live-block">
@@ -32,9 +32,10 @@ Line chart: Young people who start a supported internship. Coventry: 3 in 2023/2
 def markup(request, db):
     if request.param == "release 8":
         return RELEASE_8
-    SiteSettings.objects.update_or_create(site=Site.objects.get(), defaults={"council_area_code": "E08000026"})
+    set_council("E08000026")
     indicator, _ = load(row(2023, 3), row(2024, 58), unit="number")
-    type(indicator).objects.filter(pk=indicator.pk).update(title=TITLE)
+    indicator.title = TITLE
+    save_indicator(indicator=indicator, by=BY)
     page = StrategyPage(title="Strategy", body=[("indicator_chart", {"indicator": str(indicator.pk)})])
     return str(page.readable_html()).strip()
 

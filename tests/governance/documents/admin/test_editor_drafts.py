@@ -51,7 +51,7 @@ def empty_draft(editor, details):
 
 @pytest.fixture
 def draft(editor, empty_draft):
-    text = {"title": TITLE, "slug": "inclusion", "summary": "Help comes early.", "body-count": 0}
+    text = {"title": TITLE, "slug": "inclusion", "summary": "Help comes early.", "body-count": 0, "cover-count": 0}
     url = reverse("wagtailadmin_pages:edit", args=[empty_draft.page_id])
     assert editor.post(url, text | {"continue-to-submit": "yes"}).url == progress(empty_draft)
     return Edition.objects.get(title=TITLE)
