@@ -22,11 +22,14 @@ class QueryCounter:
         return execute(*arguments)
 
 
-def crawl(client):
-    """Yield (path, response, HTML or "", number of queries) for each page that can be reached from the home page."""
-    queue, seen = ["/"], {"/"}
+def crawl(client, start=("/",), should_visit=lambda path: True):
+    """Yield (path, response, HTML or "", number of queries) for each page that can be reached from `start`."""
+    queue = list(start)
+    seen = set(start)
     while queue:
         path = queue.pop()
+        if not should_visit(path):
+            continue
         counter = QueryCounter()
         with connection.execute_wrapper(counter):
             response = client.get(path)

@@ -1,5 +1,7 @@
 """Accessibility and layout assertions for any page."""
 
+from pathlib import Path
+
 from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import Page
 
@@ -7,6 +9,7 @@ AXE_OPTIONS = {
     "runOnly": {"type": "tag", "values": ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"]},
     "resultTypes": ["violations"],  # reporting the passes takes a third of axe's time
 }
+FIND_LAYOUT_FAULTS = Path(__file__).with_name("layout_faults.js").read_text()
 
 
 # Wagtail's minimap scrolls but cannot be focused. Everything it links to is reachable without it.
@@ -46,30 +49,10 @@ def assert_no_horizontal_scroll(page: Page, width: int = 320) -> None:
     assert widest == []
 
 
-FIND_BROKEN_WORDS = r"""() => {
-    const line = document.querySelector(".govuk-width-container").clientWidth;
-    const isAddress = (text) => /@|\w\.\w|\//.test(text);
-    const offScreen = ".govuk-visually-hidden, .comment-form__trap";
-    const broken = [];
-    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-    const range = document.createRange();
-    while (walker.nextNode()) {
-        const node = walker.currentNode;
-        if (!node.parentElement.checkVisibility() || node.parentElement.closest(offScreen)) continue;
-        for (const chunk of node.data.matchAll(/\S+/g)) {
-            if (isAddress(chunk[0])) continue;
-            for (const word of chunk[0].matchAll(/[\p{L}\d]+/gu)) {
-                range.setStart(node, chunk.index + word.index);
-                range.setEnd(node, chunk.index + word.index + word[0].length);
-                const parts = [...range.getClientRects()];
-                const isBroken = parts.some((part) => part.top > parts[0].top + part.height / 2);
-                const width = parts.reduce((sum, part) => sum + part.width, 0);
-                if (isBroken && width <= line) broken.push(`${word[0]} in ${node.parentElement.outerHTML.slice(0, 80)}`);
-            }
-        }
-    }
-    return broken;
-}"""
+def find_layout_faults(page: Page) -> list[str]:
+    """Describe each split word or number, each squeezed column, and a page that scrolls sideways."""
+    _wait_for_layout(page)
+    return page.evaluate(FIND_LAYOUT_FAULTS)
 
 
 def assert_readable_with_large_text(page: Page) -> None:
@@ -80,10 +63,10 @@ def assert_readable_with_large_text(page: Page) -> None:
     settings = page.context.new_cdp_session(page)
     settings.send("Page.setFontSizes", {"fontSizes": {"standard": 32}})
     try:
-        _wait_for_layout(page)
+        faults = find_layout_faults(page)
         assert page.evaluate("() => getComputedStyle(document.documentElement).fontSize") == "32px"
-        assert page.evaluate(FIND_BROKEN_WORDS) == []
-        assert page.evaluate("() => document.documentElement.scrollWidth") <= page.viewport_size["width"]
+        # At this size, a phone's whole width is a narrow column.
+        assert [fault for fault in faults if not fault.startswith("squeezed")] == []
     finally:
         settings.send("Page.setFontSizes", {"fontSizes": {"standard": 16}})
         settings.detach()
