@@ -174,6 +174,7 @@ CI_IN_A_BROWSER = (
     "tests/browser/officers/test_approval.py",
     "tests/browser/officers/test_brief.py",
     "tests/browser/providers/test_changes.py",
+    "tests/browser/test_layout.py",
     "tests/browser/test_video_block.py",
 )
 # Migrations, the ledger and backups.

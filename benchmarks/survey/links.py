@@ -100,7 +100,7 @@ class Crawl:
 def find_pages() -> tuple[list[Page], list[str], list[str]]:
     """Return a page for each view, the routes that were not reached, and the server errors."""
     crawl = Crawl()
-    routes = {route: name for route, name in _list_routes(get_resolver()) if not name.endswith(SKIPPED_VIEWS)}
+    routes = {route: name for route, name in list_routes(get_resolver()) if not name.endswith(SKIPPED_VIEWS)}
     for role in ROLES:
         crawl.follow_links(role, ["/", "/admin/", PROVIDER_HOME, *SEARCHES])
     # Nothing links to some views, such as the API.
@@ -160,12 +160,12 @@ def _get_page_types() -> dict[str, str]:
     return {page.get_url_parts()[2]: type(page).__name__ for page in pages}
 
 
-def _list_routes(resolver: URLResolver, prefix: str = "", namespace: str = "") -> Iterator[tuple[str, str]]:
+def list_routes(resolver: URLResolver, prefix: str = "", namespace: str = "") -> Iterator[tuple[str, str]]:
     """Yield each route, as `resolve` gives it, and its name."""
     for entry in resolver.url_patterns:
         route = prefix + str(entry.pattern).removeprefix("^") if prefix else str(entry.pattern)
         if isinstance(entry, URLResolver):
-            yield from _list_routes(entry, route, f"{namespace}{entry.namespace}:" if entry.namespace else namespace)
+            yield from list_routes(entry, route, f"{namespace}{entry.namespace}:" if entry.namespace else namespace)
         else:
             yield route, namespace + (entry.name or route)
 

@@ -169,7 +169,7 @@ class CrisisContactViewSet(StaffModelViewSet):
     sort_order_field = "position"
     list_display = [
         "name",
-        "phone",
+        Column("phone", label="Phone", sort_key="phone", classname="phone-number"),
         "text",
         Column("theme_labels", label="Show for"),
         Column("confirmed", label="Confirmed"),

@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from tests.browser.conftest import SIZES
 from tests.browser.support import checks
 from tests.browser.support.navigation import follow
-from tests.browser.support.urls import ERROR_PAGES, LAST_YEAR, PUBLIC, VARIANTS
+from tests.browser.support.urls import ERROR_PAGES, PUBLIC, VARIANTS
 
 
 @pytest.fixture(scope="module")
@@ -51,14 +51,6 @@ def assert_marked_as_demo(page):
     """Assert that the page has the demo banner and is marked noindex."""
     assert "Demonstration, not Coventry City Council." in page.locator(".site-phase").inner_text()
     assert page.locator("meta[name=robots]").first.get_attribute("content") == "noindex"
-
-
-def test_report_tables_fit_on_a_phone(live_demonstration, phone):
-    phone.goto(f"{live_demonstration}/local-offer/annual-report/{LAST_YEAR.slug}/")
-
-    too_wide = "(tables) => tables.filter((each) => each.scrollWidth > each.clientWidth).map((each) => each.ariaLabel)"
-    assert phone.locator(".scrolls").count() > 3
-    assert phone.locator(".scrolls").evaluate_all(too_wide) == []
 
 
 def test_the_menu_is_a_plain_list_without_javascript(live_demonstration, open_page):

@@ -2,8 +2,6 @@
 
 import pytest
 
-from tests.browser.support import checks
-
 WIDTH, HEIGHT = 360, 740
 
 
@@ -24,7 +22,6 @@ def test_summary_is_on_the_first_screen_and_the_key_facts_follow(live_demonstrat
 
     assert summary["y"] + summary["height"] - banner["height"] <= HEIGHT
     assert summary["y"] < facts["y"] <= HEIGHT + banner["height"]
-    checks.assert_no_horizontal_scroll(phone)
 
 
 def test_folded_detail_is_printed(live_demonstration, phone):

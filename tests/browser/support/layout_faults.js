@@ -75,6 +75,11 @@
     if (spills && isSeen(cell)) report("squeezed", cell, cell.innerText);
   }
 
+  // A table that stacks on a phone has no need to scroll.
+  for (const box of document.querySelectorAll(".scrolls:has(.stacks)")) {
+    if (box.scrollWidth > box.clientWidth) report("scrolls sideways", box, box.innerText);
+  }
+
   if (root.scrollWidth > root.clientWidth) {
     const sticksOut = (element) => element.getBoundingClientRect().right > root.clientWidth + 1;
     const candidates = [...document.body.querySelectorAll(":not(.scrolls *)")];
