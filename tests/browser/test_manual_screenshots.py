@@ -60,6 +60,14 @@ def capture(page: Page) -> Image.Image:
     return Image.open(BytesIO(page.screenshot(animations="disabled")))
 
 
+def capture_both(desktop: Page, phone: Page) -> Image.Image:
+    left, right = capture(desktop), capture(phone)
+    both = Image.new("RGB", (left.width + right.width + 3 * MARGIN, left.height + 2 * MARGIN), "#d5dcdb")
+    both.paste(left, (MARGIN, MARGIN))
+    both.paste(right, (left.width + 2 * MARGIN, MARGIN))
+    return both
+
+
 def crop(*parts: Locator) -> Image.Image:
     """Capture the smallest area that holds the first match of each locator, with a margin."""
     for part in parts:
@@ -95,11 +103,17 @@ def test_families(live_demonstration: str, desktop: Page, phone: Page, save: Sav
     phone.set_viewport_size({"width": 360, "height": 825})
     visit(desktop, live_demonstration)
     visit(phone, f"{live_demonstration}/local-offer/search/?q=swimming")
-    left, right = capture(desktop), capture(phone)
-    both = Image.new("RGB", (left.width + right.width + 3 * MARGIN, left.height + 2 * MARGIN), "#d5dcdb")
-    both.paste(left, (MARGIN, MARGIN))
-    both.paste(right, (left.width + 2 * MARGIN, MARGIN))
-    save("families.png", both)
+    save("families.png", capture_both(desktop, phone))
+
+
+def test_strategy(live_demonstration: str, desktop: Page, phone: Page, save: Save) -> None:
+    desktop.set_viewport_size({"width": 1100, "height": 1100})
+    phone.set_viewport_size({"width": 360, "height": 1100})
+    visit(desktop, f"{live_demonstration}/strategies/strategy/")
+    visit(phone, f"{live_demonstration}/strategies/strategy/")
+    assert phone.locator(".cover .summary").bounding_box()["y"] < 740
+    heading(phone, "Our priorities").evaluate("heading => heading.scrollIntoView()")
+    save("strategy.png", capture_both(desktop, phone))
 
 
 def test_scorecard(live_demonstration: str, desktop: Page, save: Save) -> None:
@@ -247,7 +261,7 @@ def test_tutorial(sign_in: SignIn, save: Save) -> None:
     open_task(chair)
     select(chair, "Confirm decision")
     select(chair, "View the published document")
-    save("published.png", crop(chair.locator("main > *"), chair.get_by_role("link", name="Download as PDF")))
+    save("published.png", crop(chair.locator(".cover"), chair.locator(".publication-facts")))
 
 
 def prepare_submission(lead: Page) -> None:

@@ -8,7 +8,7 @@ body:
   - type: foreword
     value:
       name: Priya Dunmore
-      role: Chair of the SEND and AP Partnership Board (an invented person)
+      role: Chair of the Partnership Board (invented)
       text: >-
         <p>Last winter we sat down with parents, carers and young people in six family hubs, and asked what one thing we
         should change. Nobody asked for a new policy. They asked for someone to ring back, for a school that was glad to

@@ -309,7 +309,7 @@ def amend_edition(*, edition: Edition, title: str, period: str, by: Person, peri
     """Update an edition's title and period. Its slug and text do not change."""
     with chain.write_transaction():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
-        raise_if_errors(validate_amend_edition(edition=edition, title=title, by=by))
+        raise_if_errors(validate_amend_edition(edition=edition, title=title, period=period, by=by))
         edition.title = title
         edition.period = period
         edition.period_ends = period_ends
@@ -330,8 +330,10 @@ def rename_first_draft(*, edition: Edition, title: str, by: Actor) -> None:
         chain.save_with_entry(edition, action="edition.amended", by=by)
 
 
-def validate_amend_edition(*, edition: Edition, by: Person, title: str | None = None) -> list[str]:
-    """Check the user's post. The title is locked once submitted, so that it matches the boards' decisions."""
+def validate_amend_edition(
+    *, edition: Edition, by: Person, title: str | None = None, period: str | None = None
+) -> list[str]:
+    """Check the user's post. Submitting locks the title and period, so that they match the boards' decisions."""
     reasons = permissions.validate_document_lead(edition.document, by)
     if edition.page_id is None and edition.prior_approvals.exists():
         message = "This was added as already in force. Select “Read, correct or withdraw it” to change its details."
@@ -344,6 +346,9 @@ def validate_amend_edition(*, edition: Edition, by: Person, title: str | None = 
                 code="title_locked",
             )
         )
+    if period is not None and period != edition.period and edition.state != EditionState.DRAFTING and edition.page_id:
+        message = "The period is on the cover that the boards approve, so it can only be changed in a draft."
+        reasons.append(ErrorDetail(message, code="period_locked"))
     return reasons
 
 

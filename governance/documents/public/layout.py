@@ -78,7 +78,7 @@ def _add_progress_to_headings(soup: BeautifulSoup, delivery: Delivery) -> None:
 
 
 def _render_progress(title: str, delivery: Delivery) -> BeautifulSoup:
-    context = {"title": title, "matched": delivery.matched_to(title), "plan_count": len(delivery.plans)}
+    context = {"title": title, "matched": delivery.matched_to(title)}
     return _parse(render_to_string("governance/documents/progress.html", context))
 
 

@@ -87,9 +87,11 @@ def test_one_form_links_a_promise_to_its_progress(client, lead, plan, initial_da
 
     lead.post(url, {"strategy": strategy.document_id, f"section-{plan.priority.pk}": JOBS})
 
-    early_help, jobs = read(client, STRATEGY_URL).select(".warm-card")
+    early_help, jobs = read(client, STRATEGY_URL).select(".pinned-text > ol > li")
     assert early_help.a is None
     assert jobs.a["href"] == plan.priority.get_absolute_url()
+    assert jobs.select_one(".live-progress").text.strip().endswith("0 of 1 action complete")
+    assert "not part of the approved text" in jobs.parent.find_next_sibling().text
     assert "“Good jobs”" in read(client, jobs.a["href"]).text
     assert read(client, "/plan/").find(href=STRATEGY_URL)
     for page in (strategy, strategy.document, plan.year.edition, plan.year.edition.document):
@@ -156,7 +158,7 @@ def test_a_match_follows_its_title_into_the_next_strategy(client, cast, plan, li
     approval_rounds.adopt(cast, draft_strategy(cast, "second", headings))
 
     found = read(client, STRATEGY_URL).find(href=plan.priority.get_absolute_url())
-    assert found.find_parent("li").a.text == "Good Jobs"
+    assert found.find_previous("h2").text == "Good Jobs"
 
 
 def test_our_plan_opens_the_chosen_plan_with_the_others_below(client, plan, link, initial_data):
@@ -189,7 +191,7 @@ def test_next_years_plan_takes_over_the_links_on_its_first_day(client, cast, pla
     assert selectors.current_year() == plan.year
 
     with after(plan.year):
-        url = read(client, STRATEGY_URL).select_one(".warm-card a")["href"]
+        url = read(client, STRATEGY_URL).select_one(".live-progress a")["href"]
         overview = officers.words(client.get("/plan/"))
         priority = officers.words(client.get(url))
         outturn = publish_outturn(year=plan.year, by=cast.lead)

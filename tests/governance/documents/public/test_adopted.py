@@ -15,6 +15,7 @@ from tests.governance.support.public_pages import text_at
 pytestmark = pytest.mark.django_db
 
 
+HISTORY_URL = "/strategies/send-strategy/versions-and-approval/"
 TEXT = "Every child is heard."
 
 
@@ -34,7 +35,7 @@ def test_adopted_edition_is_public(client, adopted):
 
     assert TEXT in text
     assert "<h1" in text
-    assert Pin.objects.get().fingerprint in text
+    assert Pin.objects.get().fingerprint in text_at(client, "/strategies/send-strategy/2026/approval/")
 
 
 @pytest.mark.slow
@@ -47,7 +48,7 @@ def test_a_superseded_edition_leads_to_the_one_in_force(client, cast, adopted):
     assert "no longer in force" in text
     assert "In force from" in text
     assert "/strategies/send-strategy/2030/" in text
-    assert "/strategies/send-strategy/2026/" in text_at(client, "/strategies/send-strategy/")
+    assert "/strategies/send-strategy/2026/" in text_at(client, HISTORY_URL)
 
 
 @pytest.mark.slow
@@ -70,7 +71,7 @@ def test_the_period_follows_a_title_that_lacks_it(client, adopted, period, is_ad
     adopted.period = period
     making.save_without_ledger(adopted)
 
-    assert (f"Strategy 2026</a>, {period}" in text_at(client, "/strategies/send-strategy/")) is is_added
+    assert (f"Strategy 2026</a>, {period}" in text_at(client, HISTORY_URL)) is is_added
 
 
 def test_a_file_is_served_as_it_was_pinned(client, adopted):
@@ -185,7 +186,13 @@ def test_nobody_is_named_beyond_their_public_form(client, cast, adopted):
 
 @pytest.mark.slow
 def test_decision_without_ledger_entry_is_hidden(client, cast, adopted):
-    urls = ["/decisions/", "/decisions.json", adopted.get_absolute_url(), adopted.document.get_absolute_url()]
+    urls = [
+        "/decisions/",
+        "/decisions.json",
+        adopted.get_absolute_url(),
+        adopted.document.get_absolute_url(),
+        HISTORY_URL,
+    ]
     before = [text_at(client, url) for url in urls]
     known = Decision.objects.order_by("pk").last()
     forged = Decision(

@@ -1,4 +1,4 @@
-"""The way from the menu to a strategy's text, and what its page quotes."""
+"""A document's address shows its text. Its versions and approval are on a page of their own."""
 
 import pytest
 from bs4 import BeautifulSoup
@@ -14,6 +14,7 @@ from tests.governance.support.approval_rounds import decide, draft, submit
 pytestmark = pytest.mark.django_db
 
 URL = "/strategies/send-strategy/"
+HISTORY_URL = f"{URL}versions-and-approval/"
 
 
 def draft_with_priority(cast, title, slug="2026"):
@@ -33,33 +34,52 @@ def follow_button(client, name):
     return read(client, read(client, "/strategies/").find("a", string=name)["href"]).text
 
 
-def test_the_page_quotes_and_links_to_only_the_public_text(client, cast):
+def test_the_address_shows_the_latest_public_draft_and_then_the_version_in_force(client, cast):
     edition = draft_with_priority(cast, "Notice early")
     submit(cast, edition)
     unpublished = read(client, URL).text
+    assert "There is no approved version in force" in unpublished
     assert "Notice early" not in unpublished
-    assert "Read the" not in unpublished
 
     decide(cast, edition)
-    assert "Proposed priorities" in read(client, URL).text
-    text = follow_button(client, "Read the latest public draft")
-    assert "Notice early" in text
-    assert "This is a draft" in text
+    page = read(client, URL)
+    assert page.select_one(".cover .govuk-tag").text.strip() == "Draft"
+    assert "Notice early" in page.select_one(".pinned-text").text
+    assert "It is not in force" in follow_button(client, "Read the latest public draft")
 
     decide(cast, edition)
     submit(cast, draft_with_priority(cast, "Unpublished aim", slug="2029"))
-    text = read(client, URL).text
-    in_order = [
-        "Read the strategy",
-        "waits for <b>AP</b>",
-        "Notice early",
-        "Awaiting approval",
-        "Alternative provision",
-    ]
-    assert sorted(in_order, key=text.index) == in_order
-    assert "Unpublished aim" not in text
-    assert "public draft" not in text
+    page = read(client, URL)
+    assert page.select_one(".cover .summary").text == "Shorter waits for <b>AP</b>."
+    assert page.select_one(".cover .govuk-tag") is None
+    assert "A new version is awaiting approval" in page.text
+    assert "Unpublished aim" not in page.text
     assert "Notice early" in follow_button(client, "Read the strategy")
+    assert read(client, edition.get_absolute_url()).text == page.text
+
+
+def test_versions_and_approval_are_one_link_away(client, cast):
+    editions = []
+    for slug in ("2026", "2029"):
+        editions.append(draft_with_priority(cast, f"Aim of {slug}", slug=slug))
+        submit(cast, editions[-1])
+        decide(cast, editions[-1])
+        decide(cast, editions[-1])
+
+    for edition in editions:
+        page = read(client, edition.get_absolute_url())
+        record = read(client, page.find("a", string="Versions, approval and what you told us")["href"])
+        assert record.select_one(".fingerprint").text == edition.pins.latest("pk").fingerprint
+        assert record.select(".route__step--done")
+        assert not page.select(".route__step")
+
+
+def test_a_draft_has_no_approval_page(client, cast):
+    edition = draft(cast)
+    submit(cast, edition)
+
+    assert client.get(HISTORY_URL).status_code == 200
+    assert client.get(f"{edition.get_absolute_url()}approval/").status_code == 404
 
 
 def test_redacted_text_is_not_quoted(client, cast):
@@ -68,11 +88,13 @@ def test_redacted_text_is_not_quoted(client, cast):
     pin = decide(cast, edition).pin
     officer = council_officer(Post.MONITORING_OFFICER)
 
+    assert "Sam Jones" in read(client, URL).text
+
     withhold(subject=pin, part="html", ground=Withholding.Ground.PERSONAL, by=officer)
     assert "Sam Jones" not in read(client, URL).text
 
     withhold(subject=pin, ground=Withholding.Ground.PERSONAL, by=officer)
-    assert "public draft" not in read(client, URL).text
+    assert "There is no approved version in force" in read(client, URL).text
 
 
 def test_only_feedback_that_was_acted_on_is_shown_as_a_change(client, cast):
@@ -86,7 +108,7 @@ def test_only_feedback_that_was_acted_on_is_shown_as_a_change(client, cast):
         )
     submit(cast, edition)
 
-    assert [each.text for each in read(client, URL).select(".warm-card h4")] == ["did"]
+    assert [each.text for each in read(client, HISTORY_URL).select(".warm-card h4")] == ["did"]
 
 
 def test_each_change_is_under_the_text_that_it_changed(client, cast):
@@ -104,7 +126,7 @@ def test_each_change_is_under_the_text_that_it_changed(client, cast):
     decide(cast, current)
     pending = submit_with_change("2029", "Buses")
 
-    page = read(client, URL)
+    page = read(client, HISTORY_URL)
     changes = [(each.text, each.find_previous("h3").text) for each in page.select(".warm-card h4")]
     assert changes == [("Clubs", "Changes to the current version"), ("Buses", "Changes to the draft")]
     assert f"“{pending.title}”, which is not approved yet" in page.text

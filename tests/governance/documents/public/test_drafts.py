@@ -21,6 +21,7 @@ from tests.governance.support.public_pages import text_at
 
 pytestmark = pytest.mark.django_db
 
+HISTORY_URL = "/strategies/send-strategy/versions-and-approval/"
 TEXT = "Every child is heard."
 
 
@@ -32,12 +33,12 @@ def test_a_draft_has_no_public_page_and_no_title(client, cast):
     assert "Strategy 2026" not in text_at(client, "/strategies/")
 
 
-def test_submitted_edition_shows_status_but_not_text(client, cast):
+def test_submitted_edition_is_in_the_history_and_has_no_address_of_its_own(client, cast):
     edition = draft(cast, TEXT)
     submit(cast, edition)
     decide(cast, edition)
 
-    text = text_at(client, "/strategies/send-strategy/")
+    text = text_at(client, HISTORY_URL)
 
     assert "Awaiting approval: Strategy 2026" in text
     assert "Health and Wellbeing Board" in text
@@ -52,7 +53,8 @@ def test_adopted_edition_becomes_public_on_effective_date_without_job(client):
 
     assert edition.state == EditionState.ADOPTED
     assert client.get("/strategies/send-strategy/2026/").status_code == 404
-    assert "Approved, not yet in force: Strategy 2026" in text_at(client, "/strategies/send-strategy/")
+    assert "Approved, not yet in force: Strategy 2026" in text_at(client, HISTORY_URL)
+    assert "Approved, not yet in force." in text_at(client, "/strategies/send-strategy/")
 
     later = timezone.localdate() + timedelta(days=10)
     assert approval_status.public_pin(edition, later) == Pin.objects.get()
@@ -64,7 +66,7 @@ def test_a_referred_back_draft_stays_listed_with_the_decision(client, cast):
     submit(cast, edition)
     referral = decide(cast, edition, Outcome.REFERRED_BACK)
 
-    for url in ("/strategies/", "/strategies/send-strategy/"):
+    for url in ("/strategies/", HISTORY_URL):
         html = client.get(url).text
         assert "In development: Strategy 2026" in html
         assert "Stopped" not in html
