@@ -11,9 +11,8 @@ from wagtail.admin.panels import FieldPanel, MultiFieldPanel
 from wagtail.models import Page
 from wagtail.models.pages import PagePermissionTester
 
+from cms.models.document_versions import VersionPanel, VersionPermissions, is_hidden
 from cms.models.legal import LegalDetailsBlock
-from cms.translations.versions.panels import VersionPanel
-from cms.translations.versions.permissions import VersionPermissions, is_hidden
 from governance.privacy.hiding.reader import current_officer
 from localoffer.feedback.page_names import find_public_page
 from localoffer.models import Service

@@ -8,13 +8,14 @@ from django.conf import settings
 from django.db.models import QuerySet
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
-from django.utils.http import urlencode
 from wagtail.admin.widgets import Button
 from wagtail.coreutils import get_content_languages
 from wagtail.models import Page
 
 from cms.models import StandardPage
+from cms.models.document_versions import get_led_edition_ids
 from cms.translations.versions import actions, permissions
+from cms.translations.versions.presenters import get_edit_url
 from cms.translations.versions.public_text import find_public_text
 from governance.documents import approval_status
 from governance.documents.admin.progress import get_draft_url
@@ -32,7 +33,7 @@ def _get_editions(user: Any) -> QuerySet[Edition]:
     """Return the editions that the user may know of, and may give an Easy Read or translation."""
     editions = Edition.objects.filter(document__in=get_readable_documents(user))
     if not permissions.is_editor(user):
-        editions = editions.filter(pk__in=permissions.get_led_edition_ids(user))
+        editions = editions.filter(pk__in=get_led_edition_ids(user))
     return editions.exclude(redactor_for(user).kept_back("edition"))
 
 
@@ -64,11 +65,8 @@ class AddVersionView(ActionView):
         return [(str(self.object), get_draft_url(self.object, self.by))] if self.object.page_id else []
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        return super().get_context_data(
-            versions=StandardPage.objects.filter(edition=self.object, alias_of=None),
-            is_public=find_public_text(self.object.pk) is not None,
-            **kwargs,
-        )
+        versions = StandardPage.objects.filter(edition=self.object, alias_of=None)
+        return super().get_context_data(versions=versions, **kwargs)
 
     def run(self, **values: Any) -> StandardPage:
         is_empty = "from-word" in self.request.POST or not self._can_read_text()
@@ -81,12 +79,6 @@ class AddVersionView(ActionView):
         if "from-word" in self.request.POST:
             return reverse("word:revise", args=[self.result.pk])
         return get_edit_url(self.result.pk, self.object.pk)
-
-
-def get_edit_url(page_id: int, edition_id: int) -> str:
-    """Return to the edition's list afterwards, because a lead officer's page explorer does not show these pages."""
-    back = urlencode({"next": reverse("add-document-version", args=[edition_id])})
-    return f"{reverse('wagtailadmin_pages:edit', args=[page_id])}?{back}"
 
 
 class _EditionForm(forms.Form):
@@ -145,7 +137,7 @@ def _describe(edition: Edition) -> str:
 def _can_choose(page: StandardPage, user: Any) -> bool:
     if not page.permissions_for_user(user).can_edit():
         return False
-    return permissions.is_editor(user) or page.edition_id in permissions.get_led_edition_ids(user)
+    return permissions.is_editor(user) or page.edition_id in get_led_edition_ids(user)
 
 
 def page_buttons(page: Page, user: Any, **kwargs: Any) -> Iterator[Button]:

@@ -1,8 +1,10 @@
-"""The label at the top of an Easy Read or translation."""
+"""The label at the top of an Easy Read or translation, and the link to its editor."""
 
 from dataclasses import dataclass
 
 from django.http import HttpRequest
+from django.urls import reverse
+from django.utils.http import urlencode
 
 from cms.models import StandardPage
 from cms.translations.selectors import document_versions
@@ -36,3 +38,9 @@ def _find_same_format(page: StandardPage, edition_id: int, request: HttpRequest 
         if (version.page.is_easy_read, version.page.locale_id) == (page.is_easy_read, page.locale_id):
             return version.url
     return ""
+
+
+def get_edit_url(page_id: int, edition_id: int) -> str:
+    """Return to the edition's list afterwards, because a lead officer's page explorer does not show these pages."""
+    back = urlencode({"next": reverse("add-document-version", args=[edition_id])})
+    return f"{reverse('wagtailadmin_pages:edit', args=[page_id])}?{back}"

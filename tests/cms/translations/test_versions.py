@@ -14,13 +14,15 @@ from cms.translations.selectors import document_versions
 from cms.translations.versions import actions
 from governance.approvals.actions import submit
 from governance.coproduction.consultations.actions import consultations
-from governance.models import Access
+from governance.models import Access, Post, Withholding
+from governance.privacy.redaction.actions import withhold
 from governance.rules.types import Privacy
+from search.indexing.actions import rebuild
 from search.models import LoadedTable
 from signpost.home.tasks import get_tasks
 from signpost.pages.publishing import PageRefusedError
 from tests import accounts
-from tests.governance.support import approval_rounds, officers
+from tests.governance.support import approval_rounds, making, officers
 
 PUBLISH_TASK = "Publish an Easy Read or translation"
 CHOOSE_TASK = "Say which version an Easy Read or translation is about"
@@ -182,6 +184,21 @@ def test_it_is_taken_down_when_its_version_stops_being_public(client, cast, draf
     assert client.get(page.url).status_code == 404
     assert page.url not in client.get("/sitemap.xml").text
     assert not StandardPage.objects.get(pk=scheduled.pk).approved_schedule
+
+
+def test_redacting_its_version_removes_it_from_search(
+    client, cast, in_force, settings, tmp_path, django_capture_on_commit_callbacks
+):
+    settings.DATA_DIR = tmp_path
+    page = publish(add(cast, in_force))
+    officer = making.council_officer(Post.MONITORING_OFFICER)
+    rebuild()
+    assert page.url in client.get("/local-offer/search/?q=easy+read+strategy").text
+
+    with django_capture_on_commit_callbacks(execute=True):
+        withhold(subject=in_force.pins.get(), ground=Withholding.Ground.PERSONAL, by=officer)
+
+    assert page.url not in client.get("/local-offer/search/?q=easy+read+strategy").text
 
 
 def test_the_label_follows_its_version_into_force_and_out(client, cast, in_force, draft):
