@@ -22,7 +22,8 @@ from search.models import LoadedTable
 from signpost.home.tasks import get_tasks
 from signpost.pages.publishing import PageRefusedError
 from tests import accounts
-from tests.governance.support import approval_rounds, making, officers
+from tests.factories import governance as making
+from tests.governance.support import approval_rounds, officers
 
 PUBLISH_TASK = "Publish an Easy Read or translation"
 CHOOSE_TASK = "Say which version an Easy Read or translation is about"
