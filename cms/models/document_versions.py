@@ -40,6 +40,10 @@ class VersionPermissions(ApprovalPermissions):
     def can_edit(self) -> bool:
         return super().can_edit() and not is_hidden(self.page.edition, self.user)
 
+    def can_publish(self) -> bool:
+        """Wagtail shows a draft to those who can publish it, even if they cannot edit it."""
+        return super().can_publish() and not is_hidden(self.page.edition, self.user)
+
     def can_copy(self, recursive: bool = False) -> bool:
         return super().can_copy(recursive) and not is_hidden(self.page.edition, self.user)
 

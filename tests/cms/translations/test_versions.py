@@ -247,6 +247,7 @@ def test_an_exempt_drafts_page_is_hidden_from_editors(cast, editor, home, draft)
     )
 
     assert editor.get(edit_url(page)).url == "/admin/"
+    assert editor.get(reverse("wagtailadmin_pages:view_draft", args=[page.pk])).url == "/admin/"
     assert "Strategy 2027" not in editor.get(reverse("wagtailadmin_explore", args=[home.pk])).text
     assert editor.get(reverse("add-document-version", args=[draft.pk])).status_code == 404
 
