@@ -7,9 +7,20 @@ from wagtail.models import Page
 from wagtail.permissions import register_permission_policy
 
 from governance.documents import attachments, permissions
-from governance.documents.admin import actions, history, home_tasks, page_editor, progress, saved_drafts, start, views
+from governance.documents.admin import (
+    actions,
+    editor_list,
+    history,
+    home_tasks,
+    page_editor,
+    progress,
+    saved_drafts,
+    start,
+    views,
+)
 from governance.documents.admin.page_button import edition_button
 from governance.documents.admin.registers import ReviewRegisterViewSet
+from governance.documents.public import history as public_history
 from governance.documents.public import versions
 from governance.documents.public import views as public_views
 from governance.ui import site
@@ -55,14 +66,21 @@ site.admin_urls.add(
 
 # Editors can open these without a governance role.
 _DRAFT_URLS = [
+    path("", editor_list.index, name="index"),
     path("new/", start.StartView.as_view(), name="start"),
     path("<int:pk>/", progress.progress, name="progress"),
 ]
 features.admin_urls.add(path("drafts/", include((_DRAFT_URLS, "drafts"))))
+_sidebar = features.MenuGroup("register_admin_menu_item", editor_list.is_editor)
+_sidebar.add("Strategies", "drafts:index", icon="doc-full", order=145)
 
 site.public_urls.add(
     path("strategies/", public_views.documents, name="documents"),
     path("strategies/<slug:document>/", public_views.document, name="document"),
+    path("strategies/<slug:document>/versions-and-approval/", public_history.document_history, name="document-history"),
+    path(
+        "strategies/<slug:document>/<slug:edition>/approval/", public_history.edition_approval, name="edition-approval"
+    ),
     path("strategies/<slug:document>/<slug:edition>/", public_views.edition, name="edition"),
     path(
         "strategies/<slug:document>/<slug:edition>/download.<slug:form>", public_views.download, name="edition-download"
