@@ -14,12 +14,15 @@ from cms.translations.selectors import document_versions
 from cms.translations.versions import actions
 from governance.approvals.actions import submit
 from governance.coproduction.consultations.actions import consultations
-from governance.models import Access
+from governance.models import Access, Post, Withholding
+from governance.privacy.redaction.actions import withhold
 from governance.rules.types import Privacy
+from search.indexing.actions import rebuild
 from search.models import LoadedTable
 from signpost.home.tasks import get_tasks
 from signpost.pages.publishing import PageRefusedError
 from tests import accounts
+from tests.factories import governance as making
 from tests.governance.support import approval_rounds, officers
 
 PUBLISH_TASK = "Publish an Easy Read or translation"
@@ -184,6 +187,21 @@ def test_it_is_taken_down_when_its_version_stops_being_public(client, cast, draf
     assert not StandardPage.objects.get(pk=scheduled.pk).approved_schedule
 
 
+def test_redacting_its_version_removes_it_from_search(
+    client, cast, in_force, settings, tmp_path, django_capture_on_commit_callbacks
+):
+    settings.DATA_DIR = tmp_path
+    page = publish(add(cast, in_force))
+    officer = making.council_officer(Post.MONITORING_OFFICER)
+    rebuild()
+    assert page.url in client.get("/local-offer/search/?q=easy+read+strategy").text
+
+    with django_capture_on_commit_callbacks(execute=True):
+        withhold(subject=in_force.pins.get(), ground=Withholding.Ground.PERSONAL, by=officer)
+
+    assert page.url not in client.get("/local-offer/search/?q=easy+read+strategy").text
+
+
 def test_the_label_follows_its_version_into_force_and_out(client, cast, in_force, draft):
     old = publish(add(cast, in_force))
     assert not read_label(client, old).select(".govuk-warning-text")
@@ -229,6 +247,7 @@ def test_an_exempt_drafts_page_is_hidden_from_editors(cast, editor, home, draft)
     )
 
     assert editor.get(edit_url(page)).url == "/admin/"
+    assert editor.get(reverse("wagtailadmin_pages:view_draft", args=[page.pk])).url == "/admin/"
     assert "Strategy 2027" not in editor.get(reverse("wagtailadmin_explore", args=[home.pk])).text
     assert editor.get(reverse("add-document-version", args=[draft.pk])).status_code == 404
 
