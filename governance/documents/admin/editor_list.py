@@ -3,6 +3,7 @@
 from collections import defaultdict
 from typing import Any
 
+from django.contrib.auth import get_user_model
 from django.http import HttpRequest, HttpResponse
 from django.views.decorators.http import require_safe
 from wagtail.admin.auth import user_passes_test
@@ -14,9 +15,17 @@ from governance.models import Document, Edition
 from governance.privacy.redaction.permissions import can_read_draft, redactor_for
 from governance.states import EditionState
 from governance.ui.base import render_admin
+from signpost.caching.lookups import cache_until_changed
 
 
 def is_editor(user: Any) -> bool:
+    return _is_editor(user.pk)
+
+
+@cache_until_changed
+def _is_editor(user_id: int) -> bool:
+    """Cached, because the sidebar asks on every screen."""
+    user = get_user_model().objects.get(pk=user_id)
     return permissions.is_editor(user, actions.get_index_page())
 
 

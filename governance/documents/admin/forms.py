@@ -138,7 +138,7 @@ class RenameDocumentForm(BaseActionForm):
 
     def configure(self, about: Edition) -> None:
         document = about.document
-        self.intro = f"The series is now called “{document}”, at {document.get_absolute_url()}."
+        self.intro = f"At present the series is called “{document}”, at {document.get_absolute_url()}."
         name = remove_years(about.title)
         self.suggest("title", name)
         self.suggest("slug", slugify(name)[:100] or document.slug)

@@ -143,8 +143,8 @@ def test_the_chart_is_public_only_while_the_plan_and_indicator_are(client, cast,
     assert client.get(url).status_code == 404
 
     approval_rounds.adopt(cast, year.edition)
-    assert b'width="360pt"' in client.get(url).content
-    assert b'width="576pt"' in client.get(f"{url}?wide").content
+    assert b'width="247.5pt"' in client.get(url).content
+    assert b'width="472.5pt"' in client.get(f"{url}?wide").content
 
     measure.indicator.is_public = False
     actions.save_indicator(indicator=measure.indicator, by=BY)
