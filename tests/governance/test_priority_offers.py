@@ -42,6 +42,11 @@ def year(initial_data):
     return initial_data["year"]
 
 
+@pytest.fixture
+def route(initial_data):
+    return initial_data["route"]
+
+
 def write_priorities(cast, edition, titles=TITLES):
     page = approval_rounds.page_of(edition)
     page.body = [{"type": "priorities", "value": [{"title": title, "text": "Soon."} for title in titles]}]
@@ -155,7 +160,9 @@ def test_an_exempt_draft_and_its_workshop_are_not_offered(cast, edition, year, r
     assert len(list_offers(year.edition)) == 2
 
     privacy = Privacy(access=Access.NOT_FOR_PUBLICATION, closed_reason="Prices")
-    submit.submit_edition(edition=edition, route=route, privacy=privacy, engagement_reason="Later.", by=cast.lead)
+    submit.submit_edition(
+        edition=edition, route=route, privacy=privacy, public_title="A draft", engagement_reason="Later.", by=cast.lead
+    )
 
     assert list_offers(year.edition) == []
 
