@@ -1,10 +1,13 @@
 """The pages that show a plan and an action, and the workbooks of a plan and a round."""
 
+from functools import partial
 from typing import Any
 
+from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404
+from django.shortcuts import get_object_or_404, redirect
 from django.utils import timezone
+from django.views.decorators.http import require_POST
 
 from governance.audit import timeline
 from governance.core.permissions import validate_partnership_officer
@@ -27,8 +30,16 @@ from governance.plan.permissions import (
 )
 from governance.plan.risks.permissions import can_read_risks
 from governance.plan.rounds import selectors as rounds
+from governance.priority_offers.actions import add_to_plan
 from governance.priority_offers.selectors import list_offers
-from governance.ui.base import get_blocking_errors, get_current_person, read_only_view, render_admin
+from governance.ui.base import (
+    can_view_governance,
+    get_blocking_errors,
+    get_current_person,
+    read_only_view,
+    render_admin,
+    run_action,
+)
 from signpost.exports.responses import attachment_response
 from signpost.exports.to_xlsx import MEDIA_TYPE
 
@@ -80,6 +91,17 @@ def year(request: HttpRequest, pk: int) -> HttpResponse:
         is_public=plan_year in approved,
         **context,
     )
+
+
+@require_POST
+def add_offered_priorities(request: HttpRequest, pk: int) -> HttpResponse:
+    by = get_current_person(request)
+    if by is None or not can_view_governance(request.user):
+        raise PermissionDenied
+    plan_year = get_object_or_404(PlanYear, pk=pk)
+    add = partial(add_to_plan, year=plan_year, key=request.POST.get("add-priorities", ""), by=by)
+    run_action(request, "Priorities added. Add actions to each one.", add)
+    return redirect("plan_admin:year", pk)
 
 
 def _list_overtaken(year: PlanYear) -> list[str]:

@@ -171,6 +171,7 @@ class YearViewSet(LedgerViewSet):
             path("<int:pk>/", views.year, name="year"),
             path("<int:pk>/edit/", EditYearView.as_view(), name="edit-year"),
             path("<int:pk>/strategy/", StrategyView.as_view(), name="strategy"),
+            path("<int:pk>/add-priorities/", views.add_offered_priorities, name="add-priorities"),
             path("<int:pk>/revise/", ReviseView.as_view(), name="revise"),
             path("<int:pk>/restart/", RestartView.as_view(), name="restart"),
             path("<int:pk>/next/", NextPlanView.as_view(), name="next"),
