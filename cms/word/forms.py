@@ -92,6 +92,7 @@ class ChoicesForm(TextLimitsMixin, forms.Form):
             "If yours are not listed, add a Priorities block in the editor after saving.",
             choices=[("", "None of these"), *((candidate.key, name) for candidate, name in names.items())],
             required=False,
+            widget=forms.RadioSelect,
             error_messages={"invalid_choice": "The headings have changed. Choose the priorities again."},
         )
 

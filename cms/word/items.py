@@ -8,18 +8,14 @@ from bs4.element import PageElement
 from signpost.exports.page_text import PARAGRAPH_NUMBER
 from signpost.word.text import get_plain_text
 
-_DASHES = ("- ", "\N{EN DASH} ", "— ")
 
-
-def split_item(item: Tag) -> tuple[str, str]:
+def split_item(item: Tag, *, starts_with_number: bool = False) -> tuple[str, str]:
     """Return the bold opening words, or else the first line, and then the rest. Both are plain text."""
+    nodes = _find_bold_opening(item, starts_with_number) or _find_first_line(item)
     opening = Tag(name="p")
-    opening.extend([copy(node) for node in _find_bold_opening(item) or _find_first_line(item)])
+    opening.extend([copy(node) for node in nodes])
     title = get_plain_text(opening)
-    text = get_plain_text(item).removeprefix(title).lstrip(" :.")
-    if text.startswith(_DASHES):
-        text = text[2:]
-    return title.rstrip(" :-\N{EN DASH}—"), text
+    return title, get_plain_text(item).removeprefix(title).strip()
 
 
 def get_number(text: str) -> str:
@@ -28,12 +24,13 @@ def get_number(text: str) -> str:
     return text[: match.end()].strip() if match else ""
 
 
-def _find_bold_opening(item: Tag) -> list[PageElement]:
+def _find_bold_opening(item: Tag, starts_with_number: bool) -> list[PageElement]:
     nodes: list[PageElement] = []
     has_bold_words = False
     for node in item.contents:
         text = node.text.strip()
-        has_words = text != get_number(text)  # a number is often not bold
+        is_number = starts_with_number and text == get_number(text)  # often not bold
+        has_words = bool(text) and not is_number
         is_bold = isinstance(node, Tag) and node.name == "b"
         if has_words and not is_bold:
             break

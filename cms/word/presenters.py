@@ -7,7 +7,7 @@ from django.conf import settings
 from django.template.defaultfilters import pluralize
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString, mark_safe
-from django.utils.text import Truncator
+from django.utils.text import Truncator, get_text_list
 from wagtail.images import get_image_model
 from wagtail.images.shortcuts import get_rendition_or_not_found
 from wagtail.models import Page
@@ -30,7 +30,10 @@ def summarise(blocks: list[RawBlock]) -> str:
     headings = counts["heading"] + texts.count("</h3>") + texts.count("</h4>")
     pictures = sum(len(list_pictures(block)) for block in blocks)
     totals = {"heading": headings, "table": counts["table"], "picture": pictures}
-    return "The text has {}, {} and {}".format(*(f"{n} {name}{pluralize(n)}" for name, n in totals.items()))
+    amounts = [f"{total} {name}{pluralize(total)}" for name, total in totals.items()]
+    if priorities := sum(len(block["value"]) for block in blocks if block["type"] == "priorities"):
+        amounts.append(f"{priorities} {pluralize(priorities, 'priority,priorities')}")
+    return f"The text has {get_text_list(amounts, 'and')}"
 
 
 def render_block(page: Page, block: RawBlock) -> SafeString:

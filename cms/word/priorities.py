@@ -15,6 +15,8 @@ MIN_PRIORITIES = 2
 MAX_PRIORITIES = 12
 MAX_TITLE_LENGTH = 200
 _HEADINGS = ("h2", "h3", "h4")
+# Between a title and its text, or between items.
+_SEPARATORS = " .,:;-\N{EN DASH}—"
 
 # By position among the document's parts.
 Tags = Mapping[int, Tag]
@@ -60,7 +62,7 @@ def _describe(candidate: Candidate, headings: Tags) -> str:
 
 
 def _shorten(text: str) -> str:
-    return Truncator(text.rstrip(";,")).words(6, truncate="…")
+    return Truncator(text).words(6, truncate="…")
 
 
 def _parse(parts: list[Part]) -> Iterator[tuple[int, Tag]]:
@@ -81,8 +83,7 @@ def _fits_cards(candidate: Candidate) -> bool:
 def _find_lists(tags: Tags) -> Iterator[Candidate]:
     for position, tag in tags.items():
         if tag.name in ("ul", "ol"):
-            items = map(split_item, tag.find_all("li", recursive=False))
-            priorities = [{"title": title, "text": text} for title, text in items]
+            priorities = [_make_priority(*split_item(item)) for item in tag.find_all("li", recursive=False)]
             yield _replace_if_plain(position, priorities, [tag])
 
 
@@ -90,12 +91,17 @@ def _find_numbered(tags: Tags) -> Iterator[Candidate]:
     """Word's numbered lists are read as paragraphs that start with their numbers."""
     for positions in _group_numbered(tags):
         paragraphs = [tags[position] for position in positions]
-        priorities = [{"title": _strip_number(title), "text": text} for title, text in map(split_item, paragraphs)]
+        items = [split_item(paragraph, starts_with_number=True) for paragraph in paragraphs]
+        priorities = [_make_priority(_strip_number(title), text) for title, text in items]
         has_text_between = positions[-1] - positions[0] >= len(positions)
         if has_text_between:
             yield _repeat_titles("items", positions[0], [priority["title"] for priority in priorities])
         else:
             yield _replace_if_plain(positions[0], priorities, paragraphs)
+
+
+def _make_priority(title: str, text: str) -> dict[str, str]:
+    return {"title": title.rstrip(_SEPARATORS), "text": text.lstrip(_SEPARATORS)}
 
 
 def _group_numbered(tags: Tags) -> list[list[int]]:
@@ -164,5 +170,5 @@ def _strip_label(title: str, number: int) -> str:
     """Remove "Priority 2:" from the second title, because its card shows the number."""
     words = title.split(maxsplit=2)
     if len(words) == 3 and words[1].rstrip(":.") == str(number):
-        return words[2].lstrip(" -\N{EN DASH}—")
+        return words[2].lstrip(_SEPARATORS)
     return title

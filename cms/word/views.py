@@ -22,6 +22,7 @@ from governance.documents.admin.progress import get_draft_url
 from governance.documents.pages import GovernedPage
 from governance.models import Edition
 from governance.states import EditionState
+from signpost.blocks.stream import MIN_HEADINGS_FOR_CONTENTS
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.import_view import ImportResult, ImportView
 from signpost.pages.base import BasePage, get_option, get_page_types
@@ -92,6 +93,12 @@ class WordImportView(ImportView):
 
     def _prepare_preview(self, options: ChoicesForm, blocks: list[RawBlock]) -> None:
         self.notices = [*self.details["notices"], *options.content.notices]
+        has_headings = any(block["type"] == "heading" for block in blocks)
+        if len(options.headings) >= MIN_HEADINGS_FOR_CONTENTS and not has_headings:
+            self.warnings.append(
+                "The text has no main headings, so it will have no contents list. "
+                "Below the text, choose which bold lines are headings."
+            )
 
 
 class NewPageView(WordImportView):

@@ -41,6 +41,13 @@ def test_preview_saves_nothing_and_the_draft_has_the_editors_choices(home, clien
     assert (page.body[2].value["alt"], page.body[2].value["image"].width) == ("A bus", 80)
 
 
+def test_preview_warns_until_a_file_of_bold_lines_has_a_heading(home, upload, confirm):
+    preview = upload(reverse("word:new", args=[home.pk]), word_file(bold("Aims"), bold("Costs"), bold("Risks")))
+
+    assert "no contents list" in preview.text
+    assert not confirm(preview, bold_lines="h2", confirm="").context["view"].warnings
+
+
 def test_guide_needs_a_summary(upload, confirm):
     preview = upload(reverse("word:new", args=[GuideIndexPage.objects.get().pk]), POLICY)
 

@@ -57,7 +57,7 @@ def designed(edition):
         ("foreword", {"text": text, "name": "Jo Example", "role": "Chair", "portrait": illustration("meeting").pk}),
         ("foreword", {"text": "<p>We heard too.</p>", "name": "Al Example", "role": "", "portrait": None}),
         ("paragraph", "<p>Waits are long.</p>"),
-        ("key_figures", [{"figure": "1 in 5", "text": "felt heard"}, {"figure": "3,100", "text": "have a plan"}]),
+        ("key_figures", [{"figure": "1 in 5", "text": "felt heard"}, {"figure": "4.5", "text": "weeks to wait"}]),
         ("priorities", [{"title": "Being heard", "text": "We ask & act."}, {"title": "Early help", "text": ""}]),
         ("quote", {"text": "<p>I was heard.</p>", "attribution": "A parent"}),
     ]
@@ -86,7 +86,7 @@ def choices(preview):
     return {name: key for key, name in preview.context["form"].fields["priorities"].choices}
 
 
-def choose_only_candidate(preview, confirm, **changes):
+def choose_only_candidate(preview, confirm, /, **changes):
     _, key = choices(preview).values()
     return confirm(preview, priorities=key, **changes)
 
@@ -104,7 +104,7 @@ def download(client, edition):
 
 
 def aims(numbering):
-    items = item("Early help", ": it comes sooner."), p("Inclusion", properties=in_list())
+    items = item("Early help", ": it comes sooner."), p("Inclusion;", properties=in_list())
     return word_file(p("Our aims", style="H1"), *items, p("Next"), numbering=numbering)
 
 
@@ -114,6 +114,7 @@ def test_chosen_list_becomes_the_priorities(edition, url, upload, confirm, numbe
     assert list(choices(preview)) == ["None of these", "After “Our aims”, 2 items: Early help; Inclusion"]
     assert "Which are the strategy’s priorities?" in preview.text
 
+    assert "and 2 priorities" in choose_only_candidate(preview, confirm, confirm="").text
     choose_only_candidate(preview, confirm)
 
     assert body(edition) == [
