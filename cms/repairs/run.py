@@ -3,6 +3,7 @@ from collections.abc import Callable
 from cms.links.actions import index_links
 from cms.repairs import (
     crisis_contacts,
+    easy_reads,
     erasures,
     facilities,
     indicators,
@@ -13,6 +14,7 @@ from cms.repairs import (
     review_dates,
     safety_advice,
     session_details,
+    strategy_priorities,
     synonyms,
     term_names,
 )
@@ -32,12 +34,14 @@ _REPAIRS: tuple[Callable[[], object], ...] = (
     synonyms.upgrade_synonyms,
     review_dates.set_missing_review_dates,  # before the safety advice, which changes the date of publication
     safety_advice.correct_safety_advice,
+    easy_reads.link_to_editions,
     index_links,
     erasures.request_missed_versions,
     indicators.set_default_questions,
     indicators.stop_judging_appeals,
     indicators.mark_provisional_figures,
     job_names.rename_jobs,
+    strategy_priorities.store_guessed_priorities,
 )
 
 
