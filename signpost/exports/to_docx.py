@@ -36,6 +36,9 @@ def render(outline: Outline, letterhead: Letterhead) -> bytes:
     body.add_text(letterhead.mark, "Document Status")
     body.add_text(outline.title, "Title")
     body.add_text(outline.subtitle, "Subtitle")
+    if outline.cover:
+        body.add_text(outline.cover.period, "Document Status")
+        body.add_text(outline.cover.approval, "Document Status")
     body.add_text(outline.standing, "Document Status")
     depth = 0
     for part in _pair_charts(outline.printed_parts):

@@ -8,6 +8,7 @@ from django.urls import reverse
 from docx.shared import Cm
 from wagtail.images.models import Image
 
+from cms.demo import word as demo_word
 from cms.demo.images import illustration
 from cms.models import StandardPage, StrategyPage
 from cms.word import actions, presenters
@@ -18,7 +19,7 @@ from governance.documents import exports, serializers
 from governance.models import Pin
 from signpost.exports import to_docx
 from signpost.exports.letterhead import Letterhead
-from signpost.exports.outline import Outline, PinnedText
+from signpost.exports.outline import Cover, Outline, PinnedText
 from signpost.word.reader import read_word
 from tests.factories import governance as making
 from tests.factories.word import bold, definition, in_list, level, p, run, word_file
@@ -244,6 +245,18 @@ def test_board_paper_has_every_word_and_small_pictures(designed, board):
     assert {"Jo Example\nChair", "1 in 5 felt heard", "Being heard\nWe ask & act.", "A parent"} <= set(lines)
     heights = {shape._inline.docPr.get("descr"): shape.height for shape in word.inline_shapes}
     assert max(heights["The NHS"], heights["The forum"], heights["Portrait of Jo Example"]) <= Cm(3.01)
+
+
+def test_download_gives_the_covers_period_and_approval():
+    outline = Outline("Strategy", "", (), cover=Cover("2027 to 2030", "Approved by the board."))
+
+    word = docx.Document(BytesIO(to_docx.render(outline, Letterhead(""))))
+
+    assert [paragraph.text for paragraph in word.paragraphs] == ["Strategy", "2027 to 2030", "Approved by the board."]
+
+
+def test_demos_sample_strategy_offers_two_lists(url, upload):
+    assert len(choices(upload(url, demo_word._build_strategy()))) == 3
 
 
 def test_standard_page_takes_the_blocks_as_text(designed, client):
