@@ -15,8 +15,57 @@ ADMIN_WIDTHS = (1280,)
 UNFOLD = "() => document.querySelectorAll('details').forEach((details) => { details.open = true; })"
 
 # Any other public view must be reached, so give a new one an example in the demo and a link to it.
-NOT_PAGES = set()
-NOT_IN_THE_DEMO = set()
+NOT_PAGES = {
+    # Redirects.
+    "account_set_password",
+    "governance:coproduction",
+    "localoffer:comments",
+    "localoffer:local-offer/still-right/<str:token>/",
+    "localoffer:print-service",
+    "openid_connect_callback",
+    "single_sign_on",
+    # Files.
+    "governance:review-file",
+    "governance:scrutiny-attachment",
+    "localoffer:service-thumbnail",
+    "mfa_download_recovery_codes",
+    # Forms are sent to these.
+    "localoffer:could-not-find",
+    "localoffer:my-list-add",
+    "localoffer:my-list-forget",
+    "localoffer:my-list-remove",
+    "localoffer:provider-discard",
+    "localoffer:provider-sign-in",
+    "localoffer:provider-sign-out",
+    "localoffer:provider-withdraw",
+    "localoffer:send-answer",
+    "localoffer:send-comment",
+    "localoffer:withdraw-comment",
+}
+NOT_IN_THE_DEMO = {
+    # Steps of signing in.
+    "account_confirm_email",
+    "account_confirm_login_code",
+    "account_confirm_reauthentication_code",
+    "account_request_reauthentication_code",
+    "account_reset_password_from_key",
+    "localoffer:provider-link",
+    "mfa_activate_totp",
+    "mfa_authenticate",
+    "mfa_deactivate_totp",
+    "mfa_generate_recovery_codes",
+    "mfa_reauthenticate",
+    "mfa_replace_totp",
+    "mfa_view_recovery_codes",
+    # Each needs something to have been done first.
+    "governance:decision-confirm",
+    "governance:edition-approved",
+    "localoffer:my-list-offline",
+    "localoffer:provider-check",
+    "localoffer:provider-preview",
+    "localoffer:short-breaks-group",
+    "weekly-email",
+}
 
 
 def test_every_kind_of_public_page(read_only_demo: str, desktop: Page) -> None:

@@ -54,6 +54,8 @@
   }
 
   function isSqueezed(node, { lines, widest }) {
+    // A column of short figures is rightly narrower than its heading.
+    if (node.parentElement.closest("thead")) return false;
     const style = getComputedStyle(node.parentElement);
     const isNarrow = widest < SQUEEZED_EMS * parseFloat(style.fontSize);
     return lines >= SQUEEZED_LINES && isNarrow && style.whiteSpaceCollapse === "collapse";

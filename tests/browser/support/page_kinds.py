@@ -17,15 +17,18 @@ from wagtail.models import Page
 from benchmarks.survey.links import list_routes
 from cms.demo.accounts import ACCOUNTS
 from cms.demo.localoffer import providers as demo_providers
-from localoffer.models import Comment, Provider
+from cms.models import StandardPage
+from governance.core.ledger import checkpoints
+from localoffer.models import Comment, Provider, ReviewLink, Service
 from localoffer.providers import auth as provider_auth
+from localoffer.reviews.tokens import make_token
 from tests.browser.support.urls import PUBLIC
 from tests.cms.admin.support import read_links
 from tests.crawler import crawl
 
 # A record's links depend on its state, so more than one of each kind is opened.
 VISITS = 2
-MORE_VISITS = {"governance:decision": 30, "governance:meeting": 6, "governance:paper": 10}
+MORE_VISITS = {"governance:decision": 30, "governance:meeting": 20, "governance:printed": 6}
 # These URL arguments choose what a page is. The others choose a record.
 KIND_ARGUMENTS = ("kind", "document", "page")
 NOT_PUBLIC_PAGES = ("/admin/", "/api/", "/documents/", "/health/", "/media/", "/_util/")
@@ -47,10 +50,11 @@ def list_public_routes() -> dict[str, str]:
 def find_public_pages() -> list[Example]:
     """Return the pages of a visitor, then those that only a signed-in provider or officer has."""
     pages = Page.objects.live().filter(depth__gt=1).specific(defer=True)
-    page_types = {page.url: type(page).__name__ for page in pages}
+    # Standard pages have little in common, so each is a kind of its own.
+    page_types = {page.url: page.url if type(page) is StandardPage else type(page).__name__ for page in pages}
     fixed_urls = [path for path in list_public_routes() if "<" not in path and "(" not in path]
     # The crawl starts from the end, so it prefers a search with results to an empty form.
-    start = [*page_types, *fixed_urls, *_list_emailed_urls(), *PUBLIC]
+    start = [*page_types, *fixed_urls, *_list_unlinked_urls(), *PUBLIC]
 
     provider = _crawl(_sign_in_as_provider(), start, page_types, within=reverse("localoffer:providers"))
     officer = _crawl(_sign_in(ACCOUNTS[0].email), start, page_types, within="/account/")
@@ -70,7 +74,8 @@ def _crawl(client: Client, start: list[str], page_types: dict[str, str], *, with
             return False
         kind = _get_kind(url, page_types)
         visits[kind] += 1
-        return visits[kind] <= MORE_VISITS.get(kind, VISITS)
+        view = kind.split()[0]
+        return visits[kind] <= MORE_VISITS.get(view, VISITS)
 
     lengths = {}
     for url, response, html, _ in crawl(client, start, should_visit):
@@ -95,9 +100,17 @@ def _may_be_public_page(path: str) -> bool:
     return path.endswith("/") and not path.startswith(NOT_PUBLIC_PAGES)
 
 
-def _list_emailed_urls() -> list[str]:
-    """Return the private pages of people who have no account."""
-    urls = [Comment.objects.earliest("pk").get_own_url()]
+def _list_unlinked_urls() -> list[str]:
+    """Return the pages that people reach only from a message or a printed paper."""
+    size, root = checkpoints.get_current_root()
+    saved = Service.objects.published().order_by("slug")[:3]
+    urls = [
+        reverse("governance:checkpoint", args=[size, root.hex()]),
+        reverse("localoffer:my-list", query={"ids": ",".join(str(listing.pk) for listing in saved)}),
+        Comment.objects.earliest("pk").get_own_url(),
+    ]
+    for link in ReviewLink.objects.filter(used_at=None):
+        urls.append(reverse("localoffer:confirm-listings", args=[make_token(link)]))
     for model in apps.get_models():
         if hasattr(model, "get_private_url"):
             urls += [row.get_private_url() for row in model.objects.order_by("pk")]
