@@ -37,5 +37,7 @@ def read_strategy(council):
     """Check that the council's earlier strategy is the one in force, and return its page."""
     phone = council.visitor("/strategies/")
     select(phone, "Read the strategy")
+    select(phone, "Versions, approval and what you told us")
     assert "approved by Cabinet on 1 July 2026, before this record began" in read(phone)
+    phone.go_back()
     return phone

@@ -92,9 +92,9 @@ def record_wrong_outcome(council):
 
 def read_public_record(council):
     phone = council.visitor(PUBLIC_URL)
-    select(phone, "Read the strategy")
     assert "In force since 28 February 2028" in read(phone)
     assert PROMISE in read(phone)
+    select(phone, "Versions, approval and what you told us")
     select(phone, BOARD)
     for expected in (RESOLUTION, "Corrected on 28 February 2028", "taken from the official record"):
         assert expected in read(phone)
