@@ -53,6 +53,10 @@ def digest_stored(bound: forms.BoundField, value: Any) -> str:
     if not isinstance(bound.field, BlockField):
         data = MultiValueDict(to_post_data(bound, value))
         value = bound.field.widget.value_from_datadict(data, MultiValueDict(), bound.html_name)
+    if isinstance(bound.field.widget, forms.CheckboxSelectMultiple) and value:
+        # A stored choice that has no box, such as a permission that the admin does not list, never comes back.
+        offered = _get_labels(bound.field.widget.choices)
+        value = [choice for choice in value if choice in offered]
     return _digest(bound.field, value)
 
 

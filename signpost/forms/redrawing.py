@@ -72,6 +72,8 @@ def has_changed(bound: forms.BoundField, seen: Seen) -> bool:
 def is_touched(bound: forms.BoundField, seen: Seen) -> bool:
     form = bound.form
     is_omitted = bound.field.widget.value_omitted_from_data(form.data, form.files, bound.html_name)
+    if is_omitted and isinstance(bound.field.widget, forms.RadioSelect):
+        return False  # Radio buttons cannot be cleared, so the page had none selected.
     is_form_on_page = bool(seen) or form.add_prefix("seen") in form.data
     was_on_page = is_form_on_page and (bound.html_name in seen or not is_omitted)
     return was_on_page and digest_submitted(bound) != _digest_original(bound, seen)

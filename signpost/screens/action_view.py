@@ -112,7 +112,7 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
         form = super().get_form(as_staff_form(declared))
         form.is_guarded = not self.is_urgent
         form.record = self.object
-        form.also_shown = {} if self.blocking_errors else self.get_also_shown()
+        form.also_shown = {} if self.blocking_errors else {**form.also_shown, **self.get_also_shown()}
         return form
 
     def get_also_shown(self) -> dict[str, Any]:

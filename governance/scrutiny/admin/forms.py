@@ -129,7 +129,9 @@ class ResponseFieldsMixin(HiddenContentMixin, BaseActionForm):
         self.fields["attachment"] = build_file_field(
             required=False, help_text=f"Optional, such as a letter. {PUBLIC_UNLESS_EXEMPT}"
         )
-        if current := about.attachments.filter(is_removed=False).select_related("file").first():
+        current = about.attachments.filter(is_removed=False).select_related("file").first()
+        self.also_shown = {"attachment": current.pk if current else None}
+        if current:
             self.fields["attachment"].help_text = format_html(
                 "A new file replaces “{}”. {}", current.file, PUBLIC_UNLESS_EXEMPT
             )

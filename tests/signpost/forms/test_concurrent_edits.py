@@ -83,6 +83,25 @@ def test_plain_fields(field, opened, saved, words, untouched, edited):
     assert check_redrawing(field, opened, saved, words, {"value": untouched}, {"value": edited}) == saved
 
 
+def test_a_stored_tick_that_has_no_box_does_not_count_as_the_readers_change():
+    field = forms.MultipleChoiceField(choices=COLOURS, widget=forms.CheckboxSelectMultiple)
+
+    refused = submit(field, opened=["r", "unlisted"], saved=["g", "unlisted"], typed={"value": ["r"]})
+
+    assert refused.has_error(NON_FIELD_ERRORS, "edit_conflict")
+    assert "g" in refused["value"].value()
+    assert "r" not in refused["value"].value()
+
+
+def test_unanswered_radio_buttons_come_back_with_the_saved_answer():
+    field = forms.ChoiceField(choices=COLOURS, widget=forms.RadioSelect)
+
+    refused = submit(field, opened="undecided", saved="g", typed={})
+
+    assert list(refused.errors) == [NON_FIELD_ERRORS]
+    assert refused["value"].value() == "g"
+
+
 def test_a_choice_of_record():
     first, second, third = Group.objects.all()[:3]
     field = forms.ModelChoiceField(Group.objects.all())
