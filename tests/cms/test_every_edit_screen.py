@@ -9,7 +9,9 @@ import pytest
 from wagtail.models import Collection
 
 from cms.models import User
-from localoffer.models import BankHoliday, TermMapping
+from governance.models import Meeting, Person
+from governance.privacy.actions.dispose import place_hold
+from localoffer.models import BankHoliday, Location, Patch, TermMapping, VenueQuestion
 from tests.accounts import client_for
 from tests.cms.support.admin_screens import OFFICERS, list_screens
 from tests.cms.support.two_tabs import read_tabs, try_two_tabs
@@ -44,13 +46,11 @@ EXCUSED = {
     ),
     "It adds a record or answers a question, and shows no stored value to edit.": (
         "wagtail_bulk_action",
-        "service:add",
         "webhooks:add",
         "governance_reports:add",
         "plan_admin:add-item",
         "plan_admin:remove-item",
         "claims:accept",
-        "changes:shared_venue",
         "system-status",
         "site_import:index",
         "onboarding:add-person",
@@ -58,7 +58,6 @@ EXCUSED = {
         "imports:read",
         "governance_admin:terms-new",
         "governance_admin:handover",
-        "governance_admin:papers-to-review",
         "add-meeting-news",
         "erase-name",
         "saved_views:*",
@@ -67,7 +66,6 @@ EXCUSED = {
         "governance_admin:disposal-*",
         "governance_admin:act text-correction *",
         "governance_admin:act decision-query *",
-        "governance_admin:act hold lift",
         "circulations_admin:invite",
         "circulations_admin:send",
         "circulations_admin:end",
@@ -92,7 +90,6 @@ EXCUSED = {
     "It is an ActionView, so it has the guard, but the demo has no record that it can change.": (
         "governance_admin:act decision edit",
         "governance_admin:act submission correct-recommendation",
-        "governance_admin:act hold extend",
         "governance_admin:act condition re-record",
         "themes_admin:publish",
         "plan_admin:edit-item milestone",
@@ -109,7 +106,6 @@ EXCUSED = {
         "plan_admin:listings",
         "governance_reports:paragraph",
     ),
-    "A script draws its inputs. test_edit_clashes.py tries it.": ("wagtailsettings:edit footersettings",),
 }
 
 
@@ -125,6 +121,10 @@ def add_missing_records(clients):
     Collection.get_first_root_node().add_child(name="Leaflets")
     BankHoliday.objects.create(on=date(2030, 6, 4), name="Jubilee")
     TermMapping.objects.create(theirs="Clubs")
+    venue = Location.objects.filter(mask_exact_address=False).first()
+    VenueQuestion.objects.create(patch=Patch.objects.first(), venue=venue)
+    monitoring_officer = Person.objects.get(user__email="monitoring@example.org")
+    place_hold(subject=Meeting.objects.earliest("starts_at"), reason="An inquiry.", by=monitoring_officer)
     next_plan = next(screen for screen in list_screens() if screen.name == "plan_admin:next")
     tabs = (tab for pages in open_pages(next_plan, clients) for page in pages for tab in read_tabs(*page))
     assert next(tab for tab in tabs if tab.has_guard).save({}).status_code == 302
@@ -157,13 +157,15 @@ def get_form(response):
     return response.context[0].get("form") if isinstance(response.context, list) else None
 
 
-def has_stored_values(form):
+def has_stored_values(form, tabs):
     """A name that starts with "=" is something that the page shows, and not an input."""
-    seen = json.loads(form["seen"].value()) if "seen" in getattr(form, "fields", ()) else {}
-    return any(not name.startswith("=") for name in seen)
+    names = [name for tab in tabs for name in tab.guarded]
+    if "seen" in getattr(form, "fields", ()):
+        names.extend(json.loads(form["seen"].value()))
+    return any(not name.startswith("=") for name in names)
 
 
-def try_record(pages):
+def try_record(pages, kinds_tried):
     """Return TRIED, a problem, or None if the record's page edits nothing. Raise AssertionError if a change is lost."""
     result = None
     for client, url, response in pages:
@@ -174,20 +176,22 @@ def try_record(pages):
         unguarded = [name for tab in tabs if not tab.has_guard for name in tab.prefilled]
         assert not unguarded, f"{url} has no guard"
         if tab := next((tab for tab in tabs if any(tab.list_edits())), None):
-            return TRIED if try_two_tabs(tab) else f"no edit could be saved at {url}"
+            kinds = try_two_tabs(tab)
+            kinds_tried.update(kinds)
+            return TRIED if kinds else f"no edit could be saved at {url}"
         form = get_form(response)
-        if has_stored_values(form):
+        if has_stored_values(form, tabs):
             result = f"{url} is blocked, or leaves out its form's hidden fields"
         elif tabs or form is None:
             break
     return result
 
 
-def find_problem(screen, clients):
+def find_problem(screen, clients, kinds_tried):
     results = []
     for pages in islice(open_pages(screen, clients), MAX_RECORDS_OPENED):
         try:
-            results.append(try_record(pages))
+            results.append(try_record(pages, kinds_tried))
         except AssertionError as error:
             return str(error)
         if TRIED in results:
@@ -204,12 +208,14 @@ def test_no_screen_loses_a_change(clients):
     screens = list(list_screens())
 
     problems = {}
+    kinds_tried = set()
     for screen in screens:
         if not is_excused(screen.name):
             with rolled_back():
-                problems[screen.name] = find_problem(screen, clients)
+                problems[screen.name] = find_problem(screen, clients, kinds_tried)
 
     assert {name: problem for name, problem in problems.items() if problem} == {}
+    assert kinds_tried == {"field", "row", "ticks", "file"}
     for patterns in EXCUSED.values():
         for pattern in patterns:
             assert any(fnmatch(screen.name, pattern) for screen in screens), f"{pattern} excuses nothing"

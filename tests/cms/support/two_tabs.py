@@ -13,6 +13,7 @@ from wagtail.images.tests.utils import get_test_image_file
 from tests.databases import rolled_back
 
 CONTROLS = "input[name], textarea[name], select[name]"
+BLOCK_EDITORS = "[data-controller=w-block]"
 TYPED = ("text", "textarea", "number", "date", "email", "url", "tel", "time")
 MAX_ATTEMPTS = 5
 
@@ -30,6 +31,7 @@ class Tab:
         for control in self.controls:
             self.values.setdefault(control["name"], []).extend(_read(control))
         self.guarded = [name for key, [*seen] in self.values.items() if _is_seen(key) for name in json.loads(seen[0])]
+        self.stream_fields = [editor["id"] for editor in element.select(BLOCK_EDITORS)]
 
     @property
     def has_guard(self):
@@ -55,11 +57,16 @@ class Tab:
 
     def list_edits(self):
         """Yield (name, two other values) for each stored value, starting with text, which is refused least often."""
-        controls = {control["name"]: control for control in self.controls if control["name"] in self.guarded}
+        stored = (control for control in self.controls if self.get_field(control["name"]) in self.guarded)
+        controls = {control["name"]: control for control in stored}
         ranked = sorted(controls.values(), key=lambda control: (control.name != "textarea", not any(_read(control))))
         for control in ranked:
             if others := self._list_other_values(control):
                 yield control["name"], others
+
+    def get_field(self, name):
+        """Return the name of the field that has this input. All the inputs of a StreamField are one value."""
+        return next((field for field in self.stream_fields if name.startswith(f"{field}-")), name)
 
     def is_tick(self, name):
         """Return whether the input is one of a set of ticks."""
@@ -129,7 +136,26 @@ def _read(control):
 
 def read_tabs(client, url, response):
     page = BeautifulSoup(response.content, "lxml")
+    for editor in page.select(BLOCK_EDITORS):
+        for name, kind, value in _list_block_inputs(editor):
+            editor.append(page.new_tag("input", attrs={"name": name, "type": kind, "value": value}))
     return [Tab(client, url, element) for element in page.select("main form[method=post i]")]
+
+
+def _list_block_inputs(editor):
+    """Yield (name, type, value) for the inputs that a StreamField's script draws, if its blocks are flat structures."""
+    blocks, _errors = json.loads(editor["data-w-block-arguments-value"])
+    yield f"{editor['id']}-count", "hidden", str(len(blocks))
+    for number, block in enumerate(blocks):
+        prefix = f"{editor['id']}-{number}"
+        for name, value in {"type": block["type"], "id": block["id"] or "", "order": number, "deleted": ""}.items():
+            yield f"{prefix}-{name}", "hidden", str(value)
+        for name, value in block["value"].items():
+            is_chooser = isinstance(value, dict)
+            if is_chooser:
+                yield f"{prefix}-value-{name}", "hidden", str(value["id"])
+            else:
+                yield f"{prefix}-value-{name}", "text", value or ""
 
 
 def _simplify(values):
@@ -172,26 +198,40 @@ def _find_edits(tab, count, is_wanted=bool):
 def try_two_tabs(tab):
     """Assert that the second tab saves nothing until it has shown the first one's change, and loses neither.
 
-    Return False if no edit could be saved and read back.
+    Return the kinds of input that were tried. There are none if no edit could be saved and read back.
     """
     edits = _find_edits(tab, 2)
     if not edits:
-        return False
+        return set()
     other_edit = {name: others[0] for name, others in edits[1:] if name not in tab.unanswered}
-    for name, others in [edits[0], *_find_edits(tab, 1, tab.is_in_row), *_find_edits(tab, 1, tab.is_tick)]:
-        _try_edit(tab, name, others, {} if name in other_edit else other_edit)
-    _try_file(tab, other_edit)
-    return True
-
-
-def _try_file(tab, other_edit):
-    """An upload in the first tab must stop the second from saving. The screen takes a picture or a document."""
+    by_kind = {
+        "field": edits[:1],
+        "row": _find_edits(tab, 1, tab.is_in_row),
+        "ticks": _find_edits(tab, 1, tab.is_tick),
+    }
+    tried = set()
+    for kind, found in by_kind.items():
+        for name, others in found:
+            is_same_field = tab.get_field(name) in map(tab.get_field, other_edit)
+            _try_edit(tab, name, others, {} if is_same_field else other_edit)
+            tried.add(kind)
     for name in tab.file_inputs:
-        for upload in (get_test_image_file(), ContentFile(b"Notes", "notes.txt")):
-            with rolled_back():
-                if tab.save({name: SimpleUploadedFile(upload.name, upload.open().read())}).status_code == 302:
-                    assert "after you opened the page" in tab.save(other_edit).text, f"a new {name} went unseen"
-                    break
+        if _try_file(tab, name, other_edit):
+            tried.add("file")
+    return tried
+
+
+def _try_file(tab, name, other_edit):
+    """Assert that an upload in the first tab stops the second from saving.
+
+    Return False if the input takes neither a picture nor a document.
+    """
+    for upload in (get_test_image_file(), ContentFile(b"Notes", "notes.txt")):
+        with rolled_back():
+            if tab.save({name: SimpleUploadedFile(upload.name, upload.open().read())}).status_code == 302:
+                assert "after you opened the page" in tab.save(other_edit).text, f"a new {name} went unseen"
+                return True
+    return False
 
 
 def _try_edit(tab, name, others, other_edit):
@@ -199,7 +239,8 @@ def _try_edit(tab, name, others, other_edit):
     with rolled_back():
         tab.save({name: theirs})
         with rolled_back():
-            refused = tab.save(other_edit)
+            # Keep the input as it was drawn. If it is required and empty, `save()` would type in it.
+            refused = tab.save({name: tab.values[name]} | other_edit)
             assert _shows(_find_tab(tab, name), name, theirs), f"the second tab undid the change to {name}"
             # On a screen of many records, the other edit may be to another record.
             if refused.status_code == 302:
