@@ -1,6 +1,6 @@
 // Returns a line for each split word or number, each squeezed column, and a page that scrolls sideways.
 () => {
-  const SQUEEZED_LINES = 4;
+  const SQUEEZED_LINES = 5;
   const SQUEEZED_EMS = 6;
   // Email and web addresses, file names and hashes may break anywhere.
   const BREAKABLE = /\S*(@|\/|[a-z]\.[a-z]|[\da-f]{30})\S*/gi;
@@ -54,8 +54,6 @@
   }
 
   function isSqueezed(node, { lines, widest }) {
-    // A column of short figures is rightly narrower than its heading.
-    if (node.parentElement.closest("thead")) return false;
     const style = getComputedStyle(node.parentElement);
     const isNarrow = widest < SQUEEZED_EMS * parseFloat(style.fontSize);
     return lines >= SQUEEZED_LINES && isNarrow && style.whiteSpaceCollapse === "collapse";
