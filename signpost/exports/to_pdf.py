@@ -58,9 +58,9 @@ def _render_publication(outline: Outline, letterhead: Letterhead) -> str:
     soup = BeautifulSoup(text.html, "html.parser")
     cover = take_cover(soup)
     contents = []
-    for number, heading in enumerate(soup.find_all("h2"), 1):
-        anchor = heading.attrs.setdefault("id", f"section-{number}")
-        contents.append((heading.get_text(), anchor))
+    for number, heading in enumerate(soup.find_all(["h2", "h3"]), 1):
+        anchor = heading.attrs.setdefault("id", f"heading-{number}")
+        contents.append((heading.name, heading.get_text(), anchor))
     context = {"outline": outline, "letterhead": letterhead, "cover": cover, "contents": contents, "body": str(soup)}
     return render_to_string("exports/publication.html", context)
 

@@ -38,7 +38,9 @@ def _list_stored_children(formset: Any) -> list[Any]:
 def list_guarded_fields(form: forms.BaseForm) -> Iterator[forms.BoundField]:
     columns = (form._meta.fields or ()) if isinstance(form, forms.BaseModelForm) else ()
     for name, field in form.fields.items():
-        if field.disabled or isinstance(field, forms.FileField) or isinstance(field.widget, forms.PasswordInput):
+        # A block field is disabled only to redraw it.
+        is_read_only = field.disabled and not isinstance(field, BlockField)
+        if is_read_only or isinstance(field, forms.FileField) or isinstance(field.widget, forms.PasswordInput):
             continue
         # A hidden input is a token, unless it is a column that a script edits, such as an image's focal point.
         if not field.widget.is_hidden or name in columns:

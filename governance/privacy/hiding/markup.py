@@ -104,7 +104,10 @@ def _iter_attributes(markup: str) -> Iterator[re.Match[str]]:
 
 
 def _read_tag(tag: re.Match[str]) -> str:
-    return "\n" if tag["block"] else ""
+    if tag["block"]:
+        return "\n"
+    is_note_number = tag[0] == "<sup>" and tag.string[tag.end() : tag.end() + 1].isdigit()
+    return " " if is_note_number else ""
 
 
 def _read_entity(entity: re.Match[str]) -> str:

@@ -127,6 +127,16 @@ def test_a_redacted_record_is_erased_with_its_copies_and_not_by_its_mentions(mon
 
 
 @pytest.mark.slow
+def test_a_name_is_erased_before_a_footnote_number(monitoring, protection, cast):
+    person = registers.save_record(row=Person(name="Nia Nurse"), by=BY)
+    approval_rounds.submit(cast, approval_rounds.draft(cast, "We thank Nia Nurse<sup>1</sup> for her help."))
+    assert any(row.startswith("governance_pin") for row in rows_containing("Nia Nurse"))
+
+    erase_row(person, monitoring, protection)
+
+    assert rows_containing("Nia Nurse") == []
+
+
 @pytest.mark.parametrize("name", ["Zoé Nurse", "Nia O’Quill"])
 def test_name_is_erased_from_page_which_can_be_resubmitted(monitoring, protection, cast, lead, name):
     person = registers.save_record(row=Person(name=name), by=BY)
