@@ -38,7 +38,7 @@ def test_one_command_fourteen_forms_and_three_passwords_lead_to_an_approved_stra
     lead.open("/admin/governance/editions/new/")
     board = Body.objects.get(name="SEND Partnership Board")
     lead.submit("Create draft", {"title": TITLE, "kind": "strategy", "overseen_by": board.pk, "period": "2040 to 2043"})
-    lead.submit("Save and continue to submit", {"summary": SUMMARY, "body-count": 0})
+    lead.submit("Save and continue to submit", {"summary": SUMMARY, "cover-count": 0, "body-count": 0})
     lead.open(lead.page.find("a", string="Record a past workshop")["href"])
     lead.submit(
         "Complete workshop",

@@ -96,6 +96,7 @@ def editor_form(page: StrategyPage, **more: str) -> dict[str, str]:
         "title": page.title,
         "slug": page.slug,
         "summary": "",
+        "cover-count": 0,
         "body-count": "1",
         "body-0-deleted": "",
         "body-0-order": "0",

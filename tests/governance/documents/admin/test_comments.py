@@ -74,7 +74,7 @@ def progress_url(edition):
 
 
 def save(client, edition, **fields):
-    text = {"title": edition.title, "slug": "next", "summary": "Help comes early.", "body-count": 0}
+    text = {"title": edition.title, "slug": "next", "summary": "Help comes early.", "cover-count": 0, "body-count": 0}
     response = client.post(edit_url(edition), text | fields)
     assert response.status_code == 302
     return response
