@@ -27,6 +27,7 @@ from tests.factories import governance as making
 from tests.governance.support import approval_rounds, officers, public_pages
 from tests.governance.support.database_dump import rows_containing
 from tests.governance.support.officers import signed_in
+from tests.governance.support.public_pages import history_url
 
 pytestmark = pytest.mark.django_db
 
@@ -118,7 +119,7 @@ def test_an_auditor_compares_any_two_versions(edition):
 def test_the_public_sees_neither_the_workshops_text_nor_names(client, edition, send_board):
     pages = public_pages.crawl(client)
 
-    assert "Condition met" in pages[edition.get_absolute_url()]
+    assert "Condition met" in pages[history_url(edition)]
     assert "<ins>local</ins>" in pages[f"{edition.get_absolute_url()}compare/"]
     assert public_pages.urls_containing(pages, "1,000,000") == []
     assert public_pages.urls_containing(pages, send_board.lead.name) == []
@@ -143,7 +144,7 @@ def test_a_submitted_text_is_not_public_until_a_board_publishes_it(client, send_
     making.decide(send_board, draft)
 
     assert client.get(url).status_code == 200
-    assert "First public version." in client.get(draft.document.get_absolute_url()).text
+    assert "First public version." in client.get(history_url(draft)).text
 
 
 def test_it_leads_the_inspection_packs_page(edition):

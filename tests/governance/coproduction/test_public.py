@@ -11,6 +11,7 @@ from governance.models import Access
 from governance.rules.types import Privacy
 from tests.factories import governance as making
 from tests.governance.support import approval_rounds, officers, plans
+from tests.governance.support.public_pages import history_url
 
 PAGE = "/have-your-say/you-said-we-did/"
 PRIVATE = Privacy(access=Access.NOT_FOR_PUBLICATION, closed_reason="Commercial terms.")
@@ -44,7 +45,7 @@ def test_a_submitted_draft_shows_engagements_and_answered_themes_only(client, ca
     assert "Families Survey" in shown
     assert "It is not approved yet." in shown
     assert "Unanswered" not in shown
-    assert part_url(edition) in client.get(edition.document.get_absolute_url()).text
+    assert part_url(edition) in client.get(history_url(edition)).text
 
 
 def test_one_page_has_the_strategies_and_the_local_offer_and_the_old_pages_lead_to_it(client, cast, edition, theme):
@@ -65,7 +66,7 @@ def test_an_approved_edition_and_its_record_link_to_each_other(client, cast, edi
     approval_rounds.adopt(cast, edition)
 
     assert f'href="{edition.get_absolute_url()}#:~:text=What%20we%20will%20do"' in client.get(PAGE).text
-    assert part_url(edition) in client.get(edition.get_absolute_url()).text
+    assert part_url(edition) in client.get(history_url(edition)).text
 
 
 @pytest.mark.slow

@@ -27,6 +27,7 @@ from governance.ui.buttons import registry
 from tests.factories import governance as making
 from tests.governance.support import todo
 from tests.governance.support.officers import signed_in
+from tests.governance.support.public_pages import history_url
 from tests.governance.support.rejections import assert_rejected
 
 pytestmark = pytest.mark.django_db
@@ -71,7 +72,7 @@ def test_two_corrections_leave_the_approval_as_it_was(client, send_board, editio
         accept(correction, send_board.clerk)
         assert text in client.get(edition.get_absolute_url()).text
 
-    assert "Correction 2:" in client.get(edition.get_absolute_url()).text
+    assert "Correction 2:" in client.get(history_url(edition)).text
     assert approved.pin.fingerprint in client.get(f"{edition.get_absolute_url()}approved/").text
     assert client.get("/decisions.json").json() == register
     assert "published now, with corrections" in client.get(approved.get_absolute_url()).text
@@ -89,7 +90,7 @@ def test_follows_a_change_made_for_a_condition(client, send_board, wellbeing, ed
 
     correction = accept(send(send_board, edition, "Every parent is heard."), send_board.clerk)
 
-    assert correction.pin.fingerprint in client.get(edition.get_absolute_url()).text
+    assert correction.pin.fingerprint in client.get(history_url(edition)).text
     assert signed_off.fingerprint in client.get(f"{edition.get_absolute_url()}approved/").text
 
 
@@ -103,7 +104,7 @@ def test_approving_board_needs_no_officers(client, send_board, clerk_client):
 
     accept(send(send_board, edition, "Every child is heard!"), send_board.clerk)
 
-    assert "Correction 1:" in client.get(edition.get_absolute_url()).text
+    assert "Correction 1:" in client.get(history_url(edition)).text
 
 
 def test_return_resend_withdraw_and_discard(
@@ -242,7 +243,7 @@ def test_correction_stored_as_a_decision_is_not_shown_as_one(
     assert client.get("/decisions.json").json() == register
     assert stored not in report_selectors.public_decisions(timezone.localdate())
     assert stored.get_absolute_url() not in client.get(approved.get_absolute_url()).text
-    assert "Correction 2:" in client.get(edition.get_absolute_url()).text
+    assert "Correction 2:" in client.get(history_url(edition)).text
     assert "not a decision" in client.get(stored.get_absolute_url()).text
     assert "not a decision" in clerk_client.get(reverse("governance_admin:decision", args=[stored.pk])).text
     record = client.get(f"/decisions/{stored.pk}.json").json()

@@ -33,6 +33,7 @@ from signpost.dates import format_date
 from signpost.exports.outline import as_text
 from tests.factories import governance as making
 from tests.governance.support import officers
+from tests.governance.support.public_pages import history_url
 from tests.governance.support.rejections import assert_rejected
 
 REASON = "I chose the wrong outcome."
@@ -264,7 +265,7 @@ def test_public_record_has_the_right_outcome_on_the_meetings_date(
     assert not list(decision_search.build_public_documents([wrong.pk]))
     making.decide(wellbeing, edition)
     today = timezone.localdate()
-    urls = ["/decisions/", f"/meetings/{item.meeting_id}/", wrong.get_absolute_url(), edition.get_absolute_url()]
+    urls = ["/decisions/", f"/meetings/{item.meeting_id}/", wrong.get_absolute_url(), history_url(edition)]
     texts = [officers.words(client.get(url, follow=True)) for url in urls]
     texts.append(officers.words(client.get(f"/bodies/{send_board.body.slug}/")))
     texts.append(sections.approvals(edition, today))

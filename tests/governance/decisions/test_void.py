@@ -48,7 +48,7 @@ from tests.factories.governance import (
 )
 from tests.governance.decisions.support import VOID_REASON, record_chairs_action
 from tests.governance.support import officers
-from tests.governance.support.public_pages import crawl, text_at, urls_containing
+from tests.governance.support.public_pages import crawl, history_url, text_at, urls_containing
 from tests.governance.support.rejections import assert_rejected
 
 MISTAKE = Outcome.ENTERED_BY_MISTAKE
@@ -210,7 +210,7 @@ class TestVoidingPrivateDecision:
         void(send_board, decision)
 
         pages = crawl(client)
-        assert edition.document.get_absolute_url() in urls_containing(pages, f"Awaiting approval: {edition.title}")
+        assert history_url(edition) in urls_containing(pages, f"Awaiting approval: {edition.title}")
         assert urls_containing(pages, self.NAME) == []
 
     @pytest.mark.slow
@@ -223,7 +223,7 @@ class TestVoidingPrivateDecision:
 
         assert (pending_submission(edition).body, pending_submission(edition).access) == (send_board.body, Access.OPEN)
         pages = crawl(client)
-        assert edition.document.get_absolute_url() in urls_containing(pages, f"Awaiting approval: {edition.title}")
+        assert history_url(edition) in urls_containing(pages, f"Awaiting approval: {edition.title}")
         assert urls_containing(pages, self.NAME) == []
 
     @pytest.mark.slow
@@ -301,6 +301,7 @@ class TestVoidingPrivateDecision:
             private_session.validate_make_decision_public(decision=decision, by=monitoring)
         )
         assert edition.title not in text_at(client, edition.document.get_absolute_url())
+        assert edition.title not in text_at(client, history_url(edition))
 
         private_session.make_text_public(edition=edition, reason="It can be read now.", by=monitoring)
 

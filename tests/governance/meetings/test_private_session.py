@@ -50,6 +50,7 @@ from tests.factories import governance as making
 from tests.factories.files import pdf
 from tests.factories.governance import record_decision
 from tests.governance.support import todo
+from tests.governance.support.public_pages import history_url
 from tests.governance.support.rejections import assert_rejected
 
 pytestmark = pytest.mark.django_db
@@ -602,6 +603,7 @@ def test_private_edition_is_not_listed_publicly(client, committee, wellbeing, tm
 
     assert SECRET not in client.get("/strategies/").content.decode()
     assert client.get(edition.document.get_absolute_url()).status_code == 404
+    assert client.get(history_url(edition)).status_code == 404
     chain.export(tmp_path / "chain")
     assert SECRET not in (tmp_path / "chain").read_text()
     assert verify.main([str(tmp_path / "chain")]) == 0
@@ -613,7 +615,7 @@ def test_document_stays_public_alongside_private_edition(client, committee, well
     open_one = making.draft(committee, "Every child is heard.", slug="2027")
     making.submit(open_one, making.route(committee), committee)
 
-    page = client.get(edition.document.get_absolute_url()).content.decode()
+    page = client.get(history_url(edition)).content.decode()
 
     assert f"Awaiting approval: {open_one.title}" in page
     assert edition.title not in page.replace(edition.document.title, "")
@@ -640,7 +642,7 @@ def test_draft_referred_back_in_private_is_not_listed(client, committee):
 
 def test_private_submission_is_never_public(client, committee, tmp_path):
     edition = making.draft(committee, SECRET, titled=SECRET)
-    urls = ["/strategies/", edition.document.get_absolute_url(), "/decisions.json", "/meetings/"]
+    urls = ["/strategies/", edition.document.get_absolute_url(), history_url(edition), "/decisions.json", "/meetings/"]
 
     def read():
         return " ".join(client.get(each).content.decode() for each in urls)

@@ -24,6 +24,7 @@ from tests.form_values import get_shown_values
 from tests.governance.indicators.tables import ENGLAND, load, row
 from tests.governance.reports.conftest import past_edition, save
 from tests.governance.support import officers
+from tests.governance.support.public_pages import history_url
 
 WORDING = "Sam Jones wrote the action plan for the academic year 2024/25."
 
@@ -49,7 +50,7 @@ def test_a_missing_date_is_left_out_of_the_note_and_public_pages(send_board, cli
 
     assert "It was approved by the SEND Board.\n" in text(save(send_board))
     for url in (
-        edition.get_absolute_url(),
+        history_url(edition),
         decision.get_absolute_url(),
         reverse("governance:body", args=[send_board.body.slug]),
     ):

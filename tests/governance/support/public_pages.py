@@ -7,6 +7,11 @@ from governance.privacy.hiding.reader import as_the_public
 from tests import answers
 
 
+def history_url(edition):
+    """Return the URL of the page of versions and approval for the edition's document."""
+    return reverse("governance:document-history", args=[edition.document.slug])
+
+
 def public_urls():
     """Return every public governance URL."""
     urls = ["/", "/strategies/", "/decisions/", "/decisions.json", "/decisions.csv", "/bodies/", "/forward-plan/"]
@@ -15,6 +20,8 @@ def public_urls():
         for document in Document.objects.all():
             urls += [document.get_absolute_url(), *(edition.get_absolute_url() for edition in document.editions.all())]
             urls += [f"{edition.get_absolute_url()}download.docx" for edition in document.editions.all()]
+            urls += [reverse("governance:document-history", args=[document.slug])]
+            urls += [f"{edition.get_absolute_url()}approval/" for edition in document.editions.all()]
             urls += [f"{edition.get_absolute_url()}compare/" for edition in document.editions.all()]
             urls += [f"{edition.get_absolute_url()}approved/" for edition in document.editions.all()]
     for pk in Decision.objects.values_list("pk", flat=True):

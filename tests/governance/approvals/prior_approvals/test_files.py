@@ -23,6 +23,7 @@ from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.support.database_dump import rows_containing
 from tests.governance.support.prior_approvals import get_download_url, publish, replace_file, send
+from tests.governance.support.public_pages import history_url
 
 TITLE = "Plan for Robin Quernby"
 SUBJECTS = {
@@ -89,7 +90,7 @@ def test_a_clean_copy_outlasts_the_erasure_of_the_first(send_board, monitoring, 
 
     assert not storage.path(first.file.sha256).exists()
     assert "sensory" in get_indexed_text()
-    page = client.get(second.edition.get_absolute_url()).text
+    page = client.get(history_url(second.edition)).text
     assert "approved by the Health and Wellbeing Board" in page
     assert "Inclusion strategy" in page
     assert Document.objects.values_list("title", "slug").get() == ("Inclusion strategy", "inclusion")

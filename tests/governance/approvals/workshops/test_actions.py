@@ -28,6 +28,7 @@ from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.approvals.support import HELD_ON, WORKSHOP_DETAILS
 from tests.governance.support import approval_rounds
+from tests.governance.support.public_pages import history_url
 
 
 @pytest.fixture(scope="module")
@@ -179,7 +180,7 @@ def test_the_public_sees_the_workshop_on_the_route(client, cast, draft, default)
     assert client.get(url).status_code == 404, "the document is not public yet"
     submit.submit_edition(edition=draft, route=default, by=cast.lead)
 
-    assert f'href="{url}"' in client.get(draft.document.get_absolute_url()).text
+    assert f'href="{url}"' in client.get(history_url(draft)).text
     assert "&lt;b&gt;Early help" in client.get(url).text
 
 
@@ -197,7 +198,7 @@ def test_the_workshop_of_a_private_draft_is_private(client, cast, draft, default
 def test_a_draft_is_public_from_its_workshop_and_goes_through_both_boards(client, cast, draft):
     complete(draft, cast)
     approval_rounds.adopt(cast, approval_rounds.draft(cast, "The old strategy.", slug="2019"))
-    assert "In development" in client.get(draft.document.get_absolute_url()).text
+    assert "In development" in client.get(history_url(draft)).text
 
     cast.route = selectors.default_route(draft)
     approval_rounds.adopt(cast, draft)

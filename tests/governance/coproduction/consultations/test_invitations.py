@@ -40,7 +40,7 @@ def test_the_strategy_links_to_the_consultation_and_its_draft_until_it_is_cancel
     submit(cast, consultation.edition)
     url = consultation.edition.document.get_absolute_url()
     assert is_invited(client, url, consultation)
-    assert f"{consultation.get_absolute_url()}#text" in client.get(url).text
+    assert consultation.pin.html.strip() in client.get(url).text
 
     consultations.cancel_consultation(consultation=consultation, reason="Wrong draft", by=cast.lead)
 

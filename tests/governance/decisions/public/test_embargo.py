@@ -35,6 +35,8 @@ from tests.governance.support import officers
 
 pytestmark = pytest.mark.django_db
 
+HISTORY_URL = "/strategies/send-strategy/versions-and-approval/"
+
 SLIP = "That the zeppelin be bought."
 REASON = "The zeppelin belongs to another item."
 
@@ -52,7 +54,14 @@ def module_data(module_db):
 def read_public_site(client, item):
     meeting = f"/meetings/{item.meeting_id}/"
     urls = [meeting, f"{meeting}notice/", f"{meeting}minutes/", f"{meeting}actions/", "/bodies/send-board/"]
-    urls += ["/decisions/", "/decisions.json", "/decisions.csv", "/strategies/send-strategy/", "/forward-plan/"]
+    urls += [
+        "/decisions/",
+        "/decisions.json",
+        "/decisions.csv",
+        "/strategies/send-strategy/",
+        HISTORY_URL,
+        "/forward-plan/",
+    ]
     for decision in Decision.objects.all():
         url = decision.get_absolute_url()
         urls += [url, f"{url}text/", f"/decisions/{decision.pk}.json"]
@@ -201,7 +210,7 @@ def test_every_correction_after_publication_is_listed(client, send_board, item):
         assert f"Corrected on {first}. Amended: reasons." in page
         assert f"Corrected on {second}. Amended: wording of the resolution." in page
         assert page.count("Amended:") == 2
-    for url in (meeting, "/decisions/", "/decisions.csv", "/strategies/send-strategy/"):
+    for url in (meeting, "/decisions/", "/decisions.csv", HISTORY_URL):
         assert f"Corrected on {first} and {second}" in client.get(url).text
 
 

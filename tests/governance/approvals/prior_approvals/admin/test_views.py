@@ -10,6 +10,7 @@ from django.urls import reverse
 from governance.models import Document, KeptFile, PriorApproval
 from signpost.hidden_content.forms import TICK
 from tests.governance.support.prior_approvals import build_word_file, get_details, get_download_url
+from tests.governance.support.public_pages import history_url
 
 ADD_URL = reverse("governance_admin:prior-approval-new")
 
@@ -54,7 +55,7 @@ def test_a_document_is_added_returned_corrected_and_published(cast, lead, clerk,
     act(clerk, "accept", is_checked="on")
     approval = PriorApproval.objects.last()
     assert "Read the strategy" in client.get(document_url).text
-    page = client.get(approval.edition.get_absolute_url()).text
+    page = client.get(approval.edition.get_absolute_url()).text + client.get(history_url(approval.edition)).text
     assert "approved by Full Council" in page
     assert "before this record began" in page
     assert approval.source_url in page
