@@ -113,7 +113,7 @@ def blank_phone(open_shared_page: Callable[..., Page]) -> Page:
     [
         ("width: 5ch", "Progress", ["split"]),
         ("width: 10ch", "£66,000,000", ["split"]),
-        ("width: 10ch", "Call 116 123", ["split"]),
+        ("width: 10ch", "Call 116 123", ["split phone number"]),
         ("width: 8ch", "Read how the plan is going this year", ["squeezed"]),
         ("width: 400px", "Wide", ["scrolls sideways"]),
         ("width: 30ch", "Call 116 123 to read how the plan is going, and its £66,000,000", []),

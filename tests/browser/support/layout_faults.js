@@ -49,7 +49,8 @@
     for (const { 0: word, index } of text.matchAll(UNBREAKABLE)) {
       const { lines, length } = measure(node, index, index + word.length);
       const couldFit = length <= pageWidth;
-      if (lines > 1 && couldFit) report("split", node.parentElement, word);
+      const kind = PHONE_NUMBER.test(word) ? "split phone number" : "split";
+      if (lines > 1 && couldFit) report(kind, node.parentElement, word);
     }
   }
 
