@@ -53,7 +53,7 @@ from localoffer.models.services.availability import Availability
 from localoffer.schedules.closures import describe_imminent_closures, serialize_closures
 from localoffer.schedules.day_runs import join_day_runs
 from localoffer.schedules.descriptions import describe_pattern, describe_season, future_start, is_upcoming, one_off_day
-from localoffer.schedules.details import get_details
+from localoffer.schedules.details import get_details, join_costs, list_costs
 from localoffer.schedules.occurrences import last_day
 from localoffer.schedules.session_notes import get_unsure_words
 from localoffer.schedules.timetable import get_cancellations
@@ -218,7 +218,17 @@ def summarise(text: str) -> str:
 
 
 def format_cost(service: Service, on: date) -> str:
-    return summarise_prices(service, get_current_prices(service, on))
+    """Return what a family would pay: the listing's price, or its sessions' if any has its own."""
+    usual = summarise_prices(service, get_current_prices(service, on))
+    own_costs = list_session_costs(service, on)
+    if not any(own_costs):
+        return usual
+    text = join_costs(cost or usual for cost in own_costs)
+    return text if len(text) <= _LONGEST_PRICE else "Check each session’s price"
+
+
+def list_session_costs(service: Service, on: date) -> list[str]:
+    return list_costs(schedule for schedule in get_schedules(service) if is_upcoming(schedule, on))
 
 
 def summarise_prices(service: Service, current: list[CostOption]) -> str:

@@ -13,7 +13,7 @@ from modelcluster.fields import ParentalKey
 from localoffer.exceptions import field_error
 from localoffer.lib.contacts import is_personal_name
 from localoffer.lib.formatting import format_price, format_price_label
-from localoffer.lib.values.prices import fit_words, split_price
+from localoffer.lib.values.prices import fit_words, separate_amount, split_price
 from localoffer.models.base import History, PreDeleteMixin, PreDeleteQuerySet, Tracked
 from localoffer.models.fields import Dates, Ticks
 from localoffer.models.services.listing import AGE, Service
@@ -115,9 +115,8 @@ class Schedule(TimeChecked, Part):
     price = models.DecimalField(
         "price in pounds", max_digits=10, decimal_places=2, null=True, blank=True, validators=[MinValueValidator(0)]
     )
-    price_description = models.TextField(
-        "price in words", blank=True, help_text="Shown instead of the number. For example, “£30 a term”."
-    )
+    # The words that follow the amount, such as “a term”. With no amount, they are the whole price.
+    price_description = models.TextField("price in words", blank=True)
     is_online = models.BooleanField("online only", default=False)
     # Read only for a place to go. `schedules.opening_hours` decides if it is blank.
     purpose = models.CharField(
@@ -132,6 +131,10 @@ class Schedule(TimeChecked, Part):
 
     def __str__(self) -> str:
         return self.description or self.byday or "A time"
+
+    def save(self, *args: Any, **kwargs: Any) -> None:
+        self.price, self.price_description = separate_amount(self.price, self.price_description)
+        super().save(*args, **kwargs)
 
     def clean(self) -> None:
         pattern = ("freq", "interval", "byday", "bymonthday", "dtstart", "valid_from", "valid_to", "opens_at")

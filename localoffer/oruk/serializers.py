@@ -10,7 +10,9 @@ from decimal import Decimal
 from typing import Any
 from uuid import UUID, uuid5
 
+from localoffer.lib.values.prices import states_price
 from localoffer.listing_fields import API_FIELDS, nest_by_api_path
+from localoffer.listings.facets import get_schedules
 from localoffer.listings.presenters.waits import WaitText
 from localoffer.models import (
     AccessFact,
@@ -28,6 +30,7 @@ from localoffer.oruk.last_modified import format_utc, last_changes
 from localoffer.oruk.selectors import organizations
 from localoffer.oruk.send_text import append_generated_text, describe_access, describe_schedule
 from localoffer.privacy.masking import get_text_masker, masked, masked_organization
+from localoffer.schedules.details import join_costs, list_costs
 from localoffer.schedules.session_notes import get_full_texts
 from localoffer.schedules.yearly_limits import YearlyLimits
 from localoffer.taxonomy.identifiers import EXPORTED, serialize_term, term_id
@@ -233,9 +236,18 @@ def serialize_schedule(schedule: Schedule) -> Values:
 def get_fees(service: Service) -> str:
     """Publish a price that was given as text in `fees`, where it came from."""
     price = _find_stated_price(service)
-    if price is None:
-        return service.fees
-    return "\n".join(filter(None, (price.text, service.fees)))
+    text = price.text if price else _describe_session_costs(service)
+    return "\n".join(filter(None, (text, service.fees)))
+
+
+def _describe_session_costs(service: Service) -> str:
+    """Return “£3 or £4” for a listing whose only prices are its sessions' different ones."""
+    owners: list[Part] = [service, *service.places.all()]
+    has_own_price = any(owner.cost_options.all() for owner in owners)
+    if has_own_price or states_price(service.fees):
+        return ""
+    costs = list_costs(get_schedules(service))
+    return join_costs(costs) if len(costs) > 1 else ""
 
 
 def _find_stated_price(of: Service | ServiceAtLocation) -> CostOption | None:

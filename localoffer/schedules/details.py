@@ -1,13 +1,16 @@
 """A session's own ages and price, and whether it is online."""
 
+from collections.abc import Iterable
 from decimal import Decimal
 from typing import Any, NamedTuple
 
 from localoffer.lib.formatting import format_age_range, format_price
+from localoffer.lib.values.prices import FREE_FOR_ALL, separate_amount
 from search.query import oldest_at
 
 AGES_PREFIX = "Ages: "
 COST_PREFIX = "Cost: "
+_OR = " or "
 AgeLimits = tuple[float | None, float | None]
 
 
@@ -33,11 +36,22 @@ class SessionDetails(NamedTuple):
 
     @property
     def cost(self) -> str:
-        return self.price_description or format_price(self.price)
+        if self.price == 0:
+            return format_price(self.price)
+        return f"{format_price(self.price)} {self.price_description}".strip()
+
+    @property
+    def is_free(self) -> bool:
+        return bool(FREE_FOR_ALL.match(self.cost))
 
     @property
     def cost_line(self) -> str:
         return COST_PREFIX + self.cost if self.cost else ""
+
+    def separate_price(self) -> "SessionDetails":
+        """Return the details as they are stored, with the amount in `price` and not in its words."""
+        price, words = separate_amount(self.price, self.price_description)
+        return self._replace(price=price, price_description=words)
 
     def remove_repeats(self, note: str) -> str:
         """Return a note without the lines that only repeat the ages or cost."""
@@ -60,6 +74,35 @@ NO_DETAILS = SessionDetails()
 def get_details(schedule: Any) -> SessionDetails:
     """Return the details of a `Schedule`, or of a row with its columns."""
     return SessionDetails(*(getattr(schedule, name) for name in DETAIL_FIELDS))
+
+
+def separate_price(values: dict[str, Any]) -> dict[str, Any]:
+    """Return a schedule's values as `Schedule.save()` would store them, for code that writes in bulk."""
+    if not values.get("price_description"):
+        return values
+    price, words = separate_amount(values.get("price"), values["price_description"])
+    return values | {"price": price, "price_description": words}
+
+
+def join_costs(costs: Iterable[str]) -> str:
+    """Return alternative prices as “£3 or £4”, or an empty string if any of them is unknown."""
+    distinct = dict.fromkeys(costs)
+    return "" if "" in distinct else _OR.join(distinct)
+
+
+def list_costs(schedules: Iterable[Any]) -> list[str]:
+    """Return each different price among a listing's sessions. An empty string stands for the listing's."""
+    return list(dict.fromkeys(get_details(schedule).cost for schedule in schedules if not schedule.is_offer))
+
+
+def only_repeats_costs(text: str, costs: list[str]) -> bool:
+    """Return whether a listing's price in words only lists its sessions' different prices, as “£3 or £4” may."""
+    return len(costs) > 1 and _split_costs(text) == _split_costs(join_costs(costs))
+
+
+def _split_costs(text: str) -> set[str]:
+    alternatives = text.replace("\n", _OR).split(_OR)
+    return {SessionDetails(price_description=words).separate_price().cost for words in alternatives}
 
 
 def includes_age(limits: AgeLimits, age: float) -> bool:

@@ -1,13 +1,12 @@
 """Convert a session's details to and from the text fields of Open Referral UK, which has no others for them."""
 
 import re
-from decimal import Decimal
 from functools import lru_cache
 from typing import Any, NamedTuple
 
 from localoffer.lib.formatting import format_price
 from localoffer.lib.values.ages import AgeRange, parse_age_groups, parse_age_range
-from localoffer.lib.values.prices import FREE_FOR_ALL, parse_price
+from localoffer.lib.values.prices import parse_price
 from localoffer.schedules.details import AGES_PREFIX, COST_PREFIX, DETAIL_FIELDS, NO_DETAILS, SessionDetails
 
 _CLAUSE_END = re.compile(r"[.,;:()\n]")
@@ -64,7 +63,7 @@ def embed_details(values: dict[str, Any]) -> dict[str, Any]:
         values["attending_type"] = values["attending_type"] or _ONLINE_TYPE
     if details.ages != stated.ages:
         lines.append(details.ages)
-    if details.cost != stated.cost:
+    if details.separate_price().cost != stated.separate_price().cost:
         lines.append(details.cost_line)
     return values | {"description": "\n".join(filter(None, lines))}
 
@@ -103,14 +102,28 @@ def read_details(note: str, attending_type: str = "") -> SessionDetails:
     """Read the plain statements in a note. "Free" must start a line, unlike "Parking on site, free"."""
     parts = parse_note(note)
     cost = parts.cost
-    first_sentences = (line.partition(".")[0] for line in note.lower().splitlines())
-    if not cost and "£" not in note and "free" in first_sentences:
+    if not cost and "£" not in note and any(map(_opens_with_free, note.splitlines())):
         cost = "Free"
     return SessionDetails(
         **build_age_values(_parse_ages(parts.ages) or AgeRange(None, None), parts.ages),
         **read_cost(cost),
         is_online=is_online_only(attending_type) or is_online_only(note),
     )
+
+
+def remove_cost(note: str) -> str:
+    """Return a note without the statements that `read_details()` takes as a price, for when that price changes."""
+    lines = []
+    for line in note.splitlines():
+        if _opens_with_free(line):
+            lines.append(line.partition(".")[2].strip())
+        elif not line.startswith(COST_PREFIX):
+            lines.append(line)
+    return note if lines == note.splitlines() else "\n".join(lines).strip()
+
+
+def _opens_with_free(line: str) -> bool:
+    return line.partition(".")[0].lower() == "free"
 
 
 def build_age_values(limits: AgeRange, line: str) -> dict[str, Any]:
@@ -124,11 +137,11 @@ def build_age_values(limits: AgeRange, line: str) -> dict[str, Any]:
 
 
 def read_cost(text: str) -> dict[str, Any]:
-    """Return a session's price fields. The words are kept if they say more than the amount."""
+    """Return a session's price fields, which give back `text` exactly. Saving takes any amount out of the words."""
     price = parse_price(text)
-    if price is None and FREE_FOR_ALL.match(text):
-        price = Decimal(0)
-    return {"price": price, "price_description": "" if text == format_price(price) else text}
+    if text == format_price(price):
+        return {"price": price, "price_description": ""}
+    return {"price": None, "price_description": text}
 
 
 @lru_cache(maxsize=1024)

@@ -13,7 +13,7 @@ from django.db.models import F, Q, QuerySet
 
 from localoffer.models import Frequency, Kind, Location, Schedule, Service, ServiceAtLocation
 from localoffer.models.services.availability import AVAILABILITY_COLUMNS, get_availability
-from localoffer.schedules.details import DETAIL_FIELDS, SessionDetails, get_details
+from localoffer.schedules.details import DETAIL_FIELDS, SessionDetails, get_details, join_costs
 from localoffer.schedules.holiday_schemes import is_holiday_only
 from localoffer.schedules.occurrences import (
     DAYS,
@@ -238,7 +238,9 @@ def _combine_groups(one: Slot, other: Slot) -> Slot:
     """Return the slot for two groups that meet together, so that neither's ages or cost is shown as everyone's."""
     if (one.details.ages, one.details.cost) == (other.details.ages, other.details.cost):
         return one
-    return one._replace(note=describe_groups(one.note, other.note), details=SessionDetails(is_online=one.is_online))
+    costs = join_costs((one.details.cost, other.details.cost))
+    details = SessionDetails(price_description=costs, is_online=one.is_online).separate_price()
+    return one._replace(note=describe_groups(one.note, other.note), details=details)
 
 
 def _join_notes(description: str, notes: str, details: SessionDetails) -> str:

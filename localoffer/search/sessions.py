@@ -24,7 +24,7 @@ def add_sessions(document: SearchDocument, service: Service, today: date, calend
         return document
     costs = frozenset(code for session in sessions for code in session.costs)
     told = dict(document.told)
-    if any(schedule.price is not None for schedule in get_schedules(service)):
+    if any(details.price or details.is_free for details in map(get_details, get_schedules(service))):
         told.pop("cost", None)
     maximums = [session.maximum_age for session in sessions if session.maximum_age is not None]
     return replace(

@@ -4,7 +4,8 @@ from localoffer.imports.diff import format_value
 from localoffer.imports.types import Listing, digest
 from localoffer.imports.writer.change_set import ChangeSet
 from localoffer.lib.values.prices import is_price, read_price
-from localoffer.models import CostOption, Service
+from localoffer.models import CostOption, Schedule, Service
+from localoffer.schedules.details import list_costs, only_repeats_costs
 
 _TEXT = "fees"
 _LIST = "parts.cost_options"
@@ -30,7 +31,8 @@ class StatedPrice:
         """Queue the changes, and return the keys of `changed` that are still to be compared."""
         if text := get_stated_price(self.listing):
             if changed & {_TEXT, _LIST}:
-                self._store(text, replaces_list=_LIST in changed)
+                costs = list_costs(Schedule(**row) for row in self.listing.get_all_parts("schedules"))
+                self._store("" if only_repeats_costs(text, costs) else text, replaces_list=_LIST in changed)
             return changed - {_TEXT, _LIST}
         stated = [price for price in self.prices if price.stated_as]
         if not (self.previous_digest and stated and changed & {_TEXT, _LIST, "places"}):
@@ -47,13 +49,13 @@ class StatedPrice:
 
     def _store(self, text: str, *, replaces_list: bool) -> None:
         replaced = [price for price in self.prices if replaces_list or price.stated_as or price.is_unqualified]
-        is_same = [price.text for price in replaced] == [text]
+        is_same = [price.text for price in replaced] == ([text] if text else [])
         if is_same or not self._should_apply(replaced, text):
             return
         values = read_price(text)
-        if replaced and replaced[0].is_unqualified:
+        if text and replaced and replaced[0].is_unqualified:
             self.changes.set_values(replaced.pop(0), values)
-        else:
+        elif text:
             self.changes.create(CostOption(service=self.service, **values), on=self.service)
         for price in replaced:
             self.changes.remove(price)

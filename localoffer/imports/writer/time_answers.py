@@ -14,7 +14,7 @@ from localoffer.imports.writer.undo_log import parse_values
 from localoffer.listings.provenance import TIMES_CHECKED
 from localoffer.models import Schedule
 from localoffer.models.services.time_checks import NO_CHECK, get_quotes, remove_words, serialize_session
-from localoffer.schedules.details import DETAIL_FIELDS
+from localoffer.schedules.details import DETAIL_FIELDS, separate_price
 from signpost.dates import format_hours
 
 _KEYS = ("id", "oruk_id", "service_id", "service_at_location_id")
@@ -58,7 +58,7 @@ class TimeAnswers:
                 resolved += _carry_over(answers[index], schedule["time_check"])
             else:
                 resolved.append(schedule)
-        return parts | {"schedules": resolved}
+        return parts | {"schedules": list(map(separate_price, resolved))}
 
     def _match(self, schedules: list[Values], location_id: UUID | None) -> dict[int, _Answer]:
         """Return answers by their question's index. Two age groups can have the same words, so the closest go first."""
@@ -151,7 +151,7 @@ def _get_session_values(session: Schedule) -> Values:
 
 
 def get_imported_values(question: Values) -> Values:
-    return _get_session_values(Schedule(**parse_values(Schedule, question["imported"])))
+    return separate_price(_get_session_values(Schedule(**parse_values(Schedule, question["imported"]))))
 
 
 def _is_same(before: Values, now: Values) -> bool:

@@ -71,6 +71,23 @@ def read_price(text: str) -> dict[str, Any]:
     return {"amount": amount, "amount_description": words, "stated_as": text}
 
 
+def is_whole_price(words: str) -> bool:
+    """Return whether words are a price by themselves, as “£3 a session” is, and so cannot follow an amount."""
+    return bool(_OPENS_WITH_AMOUNT.match(words) or FREE_FOR_ALL.match(words)) or parse_price(words) is not None
+
+
+def is_unit(words: str) -> bool:
+    """Return whether words, such as “a session”, mean nothing without an amount."""
+    return bool(re.fullmatch(_UNIT, words))
+
+
+def separate_amount(amount: Decimal | None, words: str) -> tuple[Decimal | None, str]:
+    """Return an amount and the words that follow it. Words that are a whole price overrule the amount."""
+    if amount is None or is_whole_price(words):
+        return split_price(words)
+    return amount, words
+
+
 def fit_words(amount: Decimal | None, words: str, *, old_amount: Decimal | None, old_words: str) -> str:
     """Return the words to store with an amount that a person entered, so that a price never has two amounts.
 
@@ -84,7 +101,10 @@ def fit_words(amount: Decimal | None, words: str, *, old_amount: Decimal | None,
     own_amount = parse_price(match[1]) if match else None
     if match and own_amount is not None and (were_whole_price or own_amount == amount):
         return match[2] or ""
-    if _OPENS_WITH_AMOUNT.match(words) or (were_whole_price and states_price(words)):
+    is_still_called_free = old_amount == 0 and has_same_words and "free" in words.casefold()
+    agrees_it_is_free = amount == 0 and bool(FREE_FOR_ALL.match(words))
+    has_second_price = is_whole_price(words) and not agrees_it_is_free
+    if has_second_price or is_still_called_free or (were_whole_price and states_price(words)):
         raise ValidationError(
             "These words give another price. Keep only what the amount covers, such as “a session”, "
             "or delete the amount and give the whole price in words.",

@@ -4,15 +4,15 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from localoffer.listings.cards import format_cost
-from localoffer.listings.facets import get_schedules
+from localoffer.listings.cards import list_session_costs, summarise_prices
+from localoffer.listings.facets import get_current_prices
 from localoffer.listings.presenters.badges import Badge
 from localoffer.listings.presenters.places import Place
 from localoffer.listings.presenters.text import FoldedText, fold_text, normalise
 from localoffer.listings.presenters.wording import Wording, describe_ages, get_booking, is_about_danger
 from localoffer.models import Kind, Reach, Service
 from localoffer.schedules.descriptions import is_upcoming, one_off_day
-from localoffer.schedules.details import get_details
+from localoffer.schedules.details import join_costs
 from localoffer.schedules.opening_hours import get_session_timetable
 
 # These types are often for parents, who might take the age limit as their own.
@@ -28,7 +28,7 @@ class KeyFacts:
     reach: str
     ages: str
     eligibility: FoldedText
-    session_cost: str  # the price that every session has, in place of the listing's
+    session_cost: str  # in place of the listing's price, if every session has its own
     does_cost_vary: bool
     joining_label: str
     booking: str
@@ -38,17 +38,16 @@ class KeyFacts:
 
 def present_key_facts(service: Service, places: Sequence[Place], wording: Wording, today: date) -> KeyFacts:
     """Work out the key facts of a listing that is masked and fetched `with_parts`."""
-    schedules = [schedule for schedule in get_schedules(service) if is_upcoming(schedule, today)]
-    usual_cost = format_cost(service, today)
-    costs = {get_details(schedule).cost or usual_cost for schedule in schedules}
-    has_one_other_cost = len(costs) == 1 and usual_cost not in costs
+    usual_cost = summarise_prices(service, get_current_prices(service, today))
+    own_costs = list_session_costs(service, today)
+    costs = {cost or usual_cost for cost in own_costs}
     return KeyFacts(
         leads_with_contact=service.kind == Kind.HELPLINE or is_about_danger(service),
         leads_with_next_date=wording.has_sessions and _needs_next_date(service, today),
         reach=_describe_reach(service),
         ages=_describe_audience(service),
         eligibility=fold_text(service.eligibility_description),
-        session_cost=min(costs) if has_one_other_cost else "",
+        session_cost="" if costs == {usual_cost} else join_costs(own_costs),
         does_cost_vary=len(costs) > 1,
         joining_label=_choose_joining_label(service),
         booking=_describe_booking_once(service),

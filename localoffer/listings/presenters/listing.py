@@ -9,8 +9,7 @@ from django.urls import reverse
 from wagtail.images.models import AbstractImage
 
 from localoffer.listing_fields import BY_NAME, FIELDS
-from localoffer.listings.cards import format_outside_area
-from localoffer.listings.facets import get_cost_codes
+from localoffer.listings.cards import format_cost, format_outside_area
 from localoffer.listings.freshness import Freshness, load_rules
 from localoffer.listings.pictures import choose_picture
 from localoffer.listings.presenters.confirmations import Confirmed, present_listing_confirmation
@@ -192,7 +191,7 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
         about_organisation=_about_organisation(service),
         is_about_danger=is_about_danger(service),
         is_closed=service.is_closed,
-        is_free="free" in get_cost_codes(service, today),
+        is_free=format_cost(service, today) == "Free",
         is_short_break=bool(service.short_break),
         outside=format_outside_area(service),
         notice=service.alert,

@@ -38,7 +38,7 @@ class SessionPrices:
     def _is_free(self, details: SessionDetails, day: str) -> bool:
         """Return whether a session is free, by its own price or else one named after it, such as "Online Sunday"."""
         if details.cost:
-            return details.price == 0
+            return details.is_free
         session_words = {day, f"{day}s"}
         if details.is_online:
             session_words.add("online")

@@ -5,20 +5,22 @@ from decimal import Decimal
 from typing import Any
 
 from django import forms
+from django.core.exceptions import ValidationError
 
 from localoffer.lib.values.ages import MAX_AGE
-from localoffer.lib.values.prices import split_price
+from localoffer.lib.values.prices import fit_words, is_unit
 from localoffer.listing_fields import COST
 from localoffer.models import Schedule, Service
 from localoffer.providers.editable_fields.base import Change, Input, Value, clean_text, input_error
 from localoffer.providers.editable_fields.parts import RelatedField
 from localoffer.providers.editable_fields.schedules import TIMES
 from localoffer.providers.form_fields import AgeField, PoundsField
-from localoffer.schedules.details import DETAIL_FIELDS, SessionDetails, get_details
-from localoffer.schedules.session_notes import read_cost
+from localoffer.schedules.details import DETAIL_FIELDS, NO_DETAILS, SessionDetails, get_details
+from localoffer.schedules.session_notes import remove_cost
 
 # A browser would reject "£3" in a number input.
 _SHORT_TEXT = {"type": "text"}
+PRICE_FIELDS = ("price", "price_description")
 
 
 class SessionDetailsField(RelatedField):
@@ -41,27 +43,49 @@ class SessionDetailsField(RelatedField):
         return _serialize(get_details(part))
 
     def deserialize(self, part: Schedule, value: dict[str, Any]) -> None:
-        for name, detail in _deserialize(value)._asdict().items():
+        details = _deserialize(value)
+        if details.cost != get_details(part).cost:
+            part.description = remove_cost(part.description)
+            part.notes = remove_cost(part.notes)
+        for name, detail in details._asdict().items():
             setattr(part, name, detail)
 
     def inputs(self, value: Value, key: str, service: Service) -> Input:
         return build_detail_inputs(max_length=255)
 
     def value(self, cleaned: Mapping[str, Any], old: Value) -> Value:
-        return _serialize(clean_details(cleaned))
+        return _serialize(clean_details(cleaned, _deserialize(old) if old else NO_DETAILS))
 
     def format(self, value: Value) -> str:
         if value is None:
             return ""
         details = _deserialize(value)
-        numbers = details._replace(age_description="", price_description="")
-        parts = [numbers.ages, details.age_description, numbers.cost, details.price_description]
+        numbers = details._replace(age_description="")
+        parts = [numbers.ages, details.age_description, details.cost]
         if details.is_online:
             parts.append("online only")
         return ", ".join(filter(None, parts)) or "The same as the listing"
 
 
+class OwnPricesField(SessionDetailsField):
+    """The same field as it appears beside the listing's prices: only the sessions that have their own, and only that."""
+
+    def changes(self, service: Service) -> Iterator[Change]:
+        for change in super().changes(service):
+            if _deserialize(self.read(service, change.key)).cost:
+                yield change
+
+    def inputs(self, value: Value, key: str, service: Service) -> Input:
+        inputs = super().inputs(value, key, service)
+        inputs["price"].help_text = "Families pay this instead of the listing’s price. Delete it to use the listing’s."
+        for name, field in inputs.items():
+            if name not in PRICE_FIELDS:
+                field.widget = forms.HiddenInput()
+        return inputs
+
+
 SESSION_DETAILS = SessionDetailsField("session", "sessions", "Session ages and price", harm=COST)
+OWN_PRICES = OwnPricesField(SESSION_DETAILS.code, "cost", "Session with its own price", harm=COST)
 
 
 def build_detail_inputs(*, max_length: int | None = None) -> Input:
@@ -75,7 +99,11 @@ def build_detail_inputs(*, max_length: int | None = None) -> Input:
     return {
         "minimum_age": AgeField(label="Youngest age at this session", help_text=same, **age_options),
         "maximum_age": AgeField(label="Oldest age at this session", **age_options),
-        "age_description": _build_words_input("Ages in words", max_length, example="Years 7 to 11"),
+        "age_description": _build_words_input(
+            "Ages in words",
+            "Only if numbers are not enough, such as “Years 7 to 11”. Families see this instead.",
+            max_length,
+        ),
         "price": PoundsField(
             label="Price of this session",
             help_text=f"Enter 0 if it is free. {same}",
@@ -85,41 +113,39 @@ def build_detail_inputs(*, max_length: int | None = None) -> Input:
             widget=forms.NumberInput(attrs=_SHORT_TEXT),
             required=False,
         ),
-        "price_description": _build_words_input("Price in words", max_length, example="£30 a term"),
+        "price_description": _build_words_input(
+            "What does the price cover?",
+            "For example, a term. If there is no single amount, give the price here in words.",
+            max_length,
+        ),
         "is_online": forms.BooleanField(label="This session is online only", required=False),
     }
 
 
-def clean_details(cleaned: Mapping[str, Any]) -> SessionDetails:
+def clean_details(cleaned: Mapping[str, Any], old: SessionDetails) -> SessionDetails:
     """Return a form's details. Raises ValidationError if they contradict each other."""
     details = SessionDetails(*(cleaned[name] for name in DETAIL_FIELDS))
     if details.maximum_age is not None and details.maximum_age < (details.minimum_age or 0):
         message = "The oldest age cannot be lower than the youngest."
         raise input_error("maximum_age", message, code="invalid_age_range")
-    if _get_amount_in_words(details) not in (None, details.price):
-        message = "Enter the same amount as the price of this session, or delete these words."
-        raise input_error("price_description", message, code="conflicting_price")
-    return details._replace(
-        age_description=clean_text(details.age_description), price_description=clean_text(details.price_description)
-    )
+    age_words = clean_text(details.age_description)
+    price_words = _clean_price_words(details.price, clean_text(details.price_description), old)
+    return details._replace(age_description=age_words, price_description=price_words).separate_price()
 
 
-def _get_amount_in_words(details: SessionDetails) -> Decimal | None:
-    """Families see the words instead of the amount, so “£6 (first class free)” must not hide a new one."""
-    amount, words = split_price(details.price_description)
-    if details.price is not None and words.startswith("("):
-        return amount
-    stated: Decimal | None = read_cost(details.price_description)["price"]
-    return stated
+def _clean_price_words(price: Decimal | None, words: str, old: SessionDetails) -> str:
+    followed_amount = old.price is not None and words.split() == old.price_description.split()
+    if price is None and (followed_amount or is_unit(words)):
+        return ""
+    try:
+        return fit_words(price, words, old_amount=old.price, old_words=old.price_description)
+    except ValidationError as error:
+        raise ValidationError({"price_description": error}) from None
 
 
-def _build_words_input(label: str, max_length: int | None, *, example: str) -> forms.CharField:
+def _build_words_input(label: str, hint: str, max_length: int | None) -> forms.CharField:
     return forms.CharField(
-        label=label,
-        max_length=max_length,
-        help_text=f"Only if numbers are not enough, such as “{example}”. Families see this instead.",
-        widget=forms.Textarea(attrs={"rows": 1}),
-        required=False,
+        label=label, help_text=hint, max_length=max_length, widget=forms.Textarea(attrs={"rows": 1}), required=False
     )
 
 

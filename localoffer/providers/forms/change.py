@@ -26,6 +26,7 @@ from localoffer.providers.editable_fields import (
     preview,
     sign_image_id,
 )
+from localoffer.providers.editable_fields.session_details import OWN_PRICES
 from localoffer.suggestions.suggester import suggest_categories
 from signpost import throttling
 from signpost.forms.text_limits import TextLimitsMixin
@@ -150,7 +151,7 @@ class FieldForm(TextLimitsMixin, forms.Form):
 
 def get_page_fields(page: str, service: Service) -> list[Change]:
     """Return a Change for each field on this form page."""
-    return [change for field in FIELDS if field.page == page for change in field.changes(service)]
+    return [change for field in (OWN_PRICES, *FIELDS) if field.page == page for change in field.changes(service)]
 
 
 class UploadForm(FieldForm):

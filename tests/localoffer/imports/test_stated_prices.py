@@ -168,8 +168,8 @@ def test_words_that_add_to_an_amount_are_kept():
 def test_a_sessions_words_cannot_hide_its_new_amount():
     details = SessionDetails(price=Decimal(7), price_description="£6 (first class free)")
 
-    with pytest.raises(ValidationError, match="Enter the same amount"):
-        clean_details(details._asdict())
+    with pytest.raises(ValidationError, match="These words give another price"):
+        clean_details(details._asdict(), SessionDetails())
 
 
 def test_a_card_gives_the_future_price_that_the_page_gives():

@@ -324,7 +324,7 @@ def test_each_session_has_its_own_ages_and_cost(client, tmp_path):
 
     teens, both, juniors = find()
     assert (teens, juniors) == ("£5 Age 12 and over", "Free Ages 5 to 11")
-    assert both == "Groups: Ages 5 to 11, Cost: £3; Ages: Year 8 to 11, Cost: £5 Free or £5 or £3 Age 5 and over"
+    assert both == "Groups: Ages 5 to 11, Cost: £3; Ages: Year 8 to 11, Cost: £5 £3 or £5 Age 5 and over"
     assert find(age="14") == [teens, "£5 Ages: Year 8 to 11"]
     listing = page(client, "/local-offer/services/judo/")
     assert "Cost: £3" in [line.get_text() for line in listing.select(".listing__lines .listing__quiet")]

@@ -5,7 +5,7 @@ from wagtail.admin.panels import FieldPanel, FieldRowPanel, HelpPanel, InlinePan
 from localoffer.imports.admin.check_access.panels import AccessLinksPanel
 from localoffer.listing_fields import FIELDS, Section
 from localoffer.listings.admin.form.listing import ListingForm
-from localoffer.listings.admin.form.panels import FoldedPanel, FormPanel, WhatsOnPanel, show_if_any
+from localoffer.listings.admin.form.panels import FoldedPanel, FormPanel, OwnPricesPanel, WhatsOnPanel, show_if_any
 from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
 from localoffer.models import Kind, Tier
 from localoffer.privacy.admin import ProvenancePanel
@@ -76,7 +76,7 @@ _SESSION_ROWS = SessionsPanel(
 _PRICE_ROWS = InlinePanel("cost_options", panels=PRICES, heading="Prices", label="price")
 _CONTACT_ROWS = InlinePanel("contacts", panels=CONTACTS, heading="Contacts", label="contact")
 _PHONE_ROWS = InlinePanel("phones", panels=PHONES, heading="Phone numbers", label="phone number")
-PARTS = [_SESSION_ROWS, _PRICE_ROWS, _CONTACT_ROWS, _PHONE_ROWS]
+PARTS = [_SESSION_ROWS, OwnPricesPanel(), _PRICE_ROWS, _CONTACT_ROWS, _PHONE_ROWS]
 
 _ESSENTIALS = [
     *section_panels("summary"),
@@ -86,6 +86,7 @@ _ESSENTIALS = [
     InlinePanel("places", panels=_VENUES, heading="Venues", label="venue"),
     AccessLinksPanel(),
     *section_panels("ages"),
+    OwnPricesPanel(),
     _PRICE_ROWS,
     *section_panels("booking"),
     *section_panels("contact"),

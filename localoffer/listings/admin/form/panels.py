@@ -7,8 +7,11 @@ from typing import Any
 from django.forms import BoundField
 from wagtail.admin.panels import MultiFieldPanel, ObjectList, Panel
 
+from localoffer.listings.facets import get_schedules
 from localoffer.listings.open_activities import ACTIVITY_KINDS
 from localoffer.models import Kind, Service, ServiceAtLocation
+from localoffer.providers.editable_fields import TIMES
+from localoffer.schedules.details import get_details
 from localoffer.schedules.unsure import match_unsure_listings
 from localoffer.whats_on.visibility import get_visibility
 
@@ -53,6 +56,23 @@ def _is_in_use(field: BoundField) -> bool:
     if field.errors or (field.form.is_bound and field.name in field.form.changed_data):
         return True
     return field.initial not in (*field.field.empty_values, field.field.initial)
+
+
+class OwnPricesPanel(Panel):
+    """List the saved sessions to which the prices of a listing, or of one of its venues, do not apply."""
+
+    class BoundPanel(Panel.BoundPanel):
+        template_name = "localoffer/admin/listings/own_prices.html"
+        instance: Service | ServiceAtLocation
+
+        def get_context_data(self, parent_context: Any = None) -> dict[str, Any]:
+            owner = self.instance
+            schedules = get_schedules(owner) if isinstance(owner, Service) else owner.schedules.all()
+            sessions = []
+            for schedule in schedules:
+                if cost := get_details(schedule).cost:
+                    sessions.append((TIMES.format(TIMES.serialize(schedule)), cost))
+            return {"sessions": sessions}
 
 
 class WhatsOnPanel(Panel):

@@ -18,11 +18,12 @@ from localoffer.providers.editable_fields.schedules import (
     check_weekday,
     is_overnight,
 )
-from localoffer.providers.editable_fields.session_details import build_detail_inputs, clean_details
+from localoffer.providers.editable_fields.session_details import PRICE_FIELDS, build_detail_inputs, clean_details
 from localoffer.providers.form_fields import DayField
 from localoffer.schedules.descriptions import describe_pattern
-from localoffer.schedules.details import DETAIL_FIELDS
+from localoffer.schedules.details import DETAIL_FIELDS, get_details
 from localoffer.schedules.occurrences import DAYS
+from localoffer.schedules.session_notes import remove_cost
 from localoffer.schedules.yearly_limits import LIMIT_FIELDS
 from signpost.forms.text_limits import TextLimitsMixin
 
@@ -139,7 +140,17 @@ class SessionForm(TextLimitsMixin, WagtailAdminModelForm):
         if self._any_changed("opens_at", "closes_at", "overnight"):
             self._validate_times()
         if self._any_changed(*DETAIL_FIELDS):
-            clean_details(self.cleaned_data)
+            self._clean_details()
+
+    def _clean_details(self) -> None:
+        old = get_details(self.instance)
+        details = clean_details(self.cleaned_data, old)
+        if not self._any_changed(*PRICE_FIELDS):
+            return
+        self.cleaned_data.update(price=details.price, price_description=details.price_description)
+        if details.cost != old.cost:
+            for name in ("description", "notes"):
+                self.cleaned_data[name] = remove_cost(self.cleaned_data[name])
 
     def _any_changed(self, *names: str) -> bool:
         return any(name in self.changed_data for name in names)

@@ -68,7 +68,7 @@ def test_answers_become_a_schedule(answers, expected):
         ({"byday": [], "day": "10/1/2027", "valid_to": "1/2/2027"}, "valid_to", "conflicting_days"),
         ({"bymonthday": "15"}, "bymonthday", "conflicting_days"),
         ({"minimum_age": "9", "maximum_age": "5"}, "maximum_age", "invalid_age_range"),
-        ({"price": "12", "price_description": "Free"}, "price_description", "conflicting_price"),
+        ({"price": "12", "price_description": "Free"}, "price_description", "two_prices"),
         ({"price": "-1"}, "price", "min_value"),
         ({"opens_at": "4"}, "opens_at", "invalid"),
         ({"opens_at": "", "closes_at": "4pm"}, "opens_at", "required"),
