@@ -141,7 +141,16 @@ def _delete_repeated_prices() -> None:
         original = {_get_first_details(session).cost for session in sessions if not session.is_offer}
         if only_repeats_costs(price.text, current) or only_repeats_costs(price.text, list(original)):
             _restore_on_undo(price)
-            price.delete_as(None, "Each session has its own price")
+            _delete_with_last_change(price)
+
+
+def _delete_with_last_change(price: CostOption) -> None:
+    """Record the deletion as part of the price's last change, because a later edit would stop an import's undo."""
+    history = CostOption.history.filter(id=price.pk)
+    last = history.order_by("history_id").values("history_date", "history_change_reason").last()
+    price.delete()
+    if last:
+        history.filter(history_type="-").update(**last)
 
 
 def _get_first_details(session: Schedule) -> SessionDetails:

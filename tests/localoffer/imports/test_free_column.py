@@ -2,6 +2,9 @@
 
 import pytest
 
+from localoffer.listings.cards import format_cost
+from localoffer.listings.facets import get_cost_codes
+from search.lib import dates
 from tests.localoffer.imports.support import get_listing, import_csv
 from tests.localoffer.support.prices import price_of
 
@@ -46,4 +49,6 @@ def test_a_row_in_doubt_is_not_shown_as_free(cells, expected):
 def test_one_free_session_does_not_make_a_listing_free():
     import_csv("Name,When,Free\nTeasel,Monday 4-5pm,Yes\nTeasel,Friday 4-5pm,No\n")
 
-    assert price_of(get_listing("Teasel")) == "Free or Charges apply"
+    teasel = get_listing("Teasel")
+    assert format_cost(teasel, dates.today()) == "Free or Charges apply"
+    assert "free" not in get_cost_codes(teasel, dates.today())
