@@ -181,16 +181,25 @@ def save_figure(
             raise ActionError([ErrorDetail(NO_COUNCIL, code="no_council")])
         readings = indicator.readings.filter(area_code__in=list_codes(council.code))
         reading = readings.filter(period=period.label, period_start=period.start).first()
-        default_kind = forecasts.get_default_kind(indicator, period, entered_on)
+        kind = kind or choose_kind(indicator, period, value, stored=reading, entered_on=entered_on)
         if reading is None:
-            kind = kind or default_kind
             return add_reading(indicator=indicator, area=council, period=period, value=value, kind=kind, by=by)
-        is_unchanged = value == reading.value
-        if not kind:
-            is_kept = default_kind == Reading.Kind.FORECAST and (is_unchanged or reading.kind == Reading.Kind.ACTUAL)
-            kind = reading.kind if is_kept else default_kind
-        publish = is_unchanged and reading.kind == kind and not reading.is_private
+        publish = stays_published(reading, value, kind)
         return correct_reading(reading=reading, value=value, kind=kind, publish=publish, by=by)
+
+
+def choose_kind(
+    indicator: Indicator, period: Period, value: Decimal, *, stored: Reading | None, entered_on: date
+) -> str:
+    default_kind = forecasts.get_default_kind(indicator, period, entered_on)
+    if stored is None or default_kind != Reading.Kind.FORECAST:
+        return default_kind
+    return stored.kind if value == stored.value or stored.kind == Reading.Kind.ACTUAL else default_kind
+
+
+def stays_published(stored: Reading, value: Decimal, kind: str) -> bool:
+    """Return whether a figure only repeats a public one. A changed forecast must be published again."""
+    return (stored.value, stored.kind) == (value, kind) and not stored.is_private
 
 
 def add_reading(
@@ -302,7 +311,7 @@ def import_readings(
     """Store all of an extract or none of it, creating `indicator` if it is unsaved. The later release wins."""
     latest = max(observation.period for observation in extract.observations)
     result = ImportResult(skipped=extract.skipped)
-    with chain.write_transaction():
+    with unredacted() if dry_run else chain.write_transaction():
         indicator = _reload(indicator) if indicator.pk else indicator
         raise_if_errors(validate_import(indicator=indicator, extract=extract, release=release, by=by))
         raise_if_errors(validate_release_date(published_on, latest))
@@ -358,7 +367,7 @@ def import_release(
     """Store each of a release's extracts that is valid, and return a result for every one."""
     name = release.name
     results = []
-    with chain.write_transaction():
+    with unredacted() if dry_run else chain.write_transaction():
         raise_if_errors(validate_release(release=release, by=by, published_on=published_on))
         for indicator, extract in release.extracts:
             try:

@@ -1,6 +1,7 @@
 """The admin view for importing a file in three steps: upload, preview and confirm."""
 
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from http import HTTPStatus
 from typing import IO, Any
@@ -16,6 +17,7 @@ from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
 
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.pending_uploads import PendingUpload, UploadGoneError
+from signpost.tables.accents import list_accented_words
 
 
 @dataclass(frozen=True, slots=True)
@@ -100,6 +102,11 @@ class ImportView(WagtailAdminTemplateMixin, View):
     @property
     def upload(self) -> PendingUpload:
         return PendingUpload(f"{self.request.user.pk} {self.action_url}")
+
+    def list_accented_words(self) -> list[str]:
+        with suppress(UploadGoneError), self.upload.open() as file:
+            return list_accented_words(file)
+        return []
 
     def _start_import(self, is_post: bool) -> HttpResponse:
         form = self.get_form(self.request.POST, self.request.FILES) if is_post else self.get_form()

@@ -1,6 +1,5 @@
 """Read the rows of a CSV file."""
 
-import codecs
 import csv
 import io
 import re
@@ -8,25 +7,21 @@ from collections.abc import Collection, Generator, Iterator
 from itertools import chain, islice
 from typing import IO
 
-import clevercsv
-
 from signpost.inputs import limits
 from signpost.inputs.bounded_readers import read_csv
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError, format_size
-from signpost.inputs.text import check_is_text, decode_text, read_text
+from signpost.inputs.text import WINDOWS, check_is_text, detect_encoding, read_text
 
 from .headings import MAX_ROWS_BEFORE_HEADINGS, count_expected
 
 DELIMITERS = ",;\t|"
-SAMPLE_LINES = 100
-SAMPLE_CHARACTERS = 20_000
-# A character has up to four bytes, so a line that is cut here is still too long for `read_csv`.
-MAX_LINE_BYTES = 4 * (limits.MAX_CSV_ROW_CHARACTERS + 1)
+# The headings are among these lines, after any title and empty lines.
+FIRST_LINES = 100
+MAX_HEADING_CHARACTERS = 20_000
 # Excel reads the delimiter from a first line such as "sep=;".
 SEP_LINE = re.compile(r'"?sep=(.)"?[,;\t ]*', re.IGNORECASE)
 LINE = re.compile(r"[^\r\n]+(?:\r\n?|\n)?|\r\n?|\n")
-CELL_TEXT = re.compile(rf'[^{DELIMITERS}"\r\n]+')
 AMOUNT = re.compile(r"£\d{1,3}(,\d{3})+")
 
 # The line that a row starts on, and its cells.
@@ -45,21 +40,18 @@ def read_lines(file: IO[bytes]) -> Generator[str, None, None]:
 
 
 def stream_lines(file: IO[bytes]) -> Generator[str, None, None]:
-    """Decode and yield one line at a time, so the file can have any size. Raises LimitError."""
+    """Yield one line at a time from a publisher's download, which can have any size. Raises LimitError."""
     file.seek(0)
-    if file.read(2) in (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE):
-        # UTF-16 cannot be split into lines before it is decoded.
-        yield from read_lines(file)
-        return
+    encoding = detect_encoding(file.read(limits.MAX_CSV_BYTES), [WINDOWS])
     file.seek(0)
-    # Text mode finds every kind of line ending. Latin-1 passes the bytes through unchanged.
-    stream = io.TextIOWrapper(file, encoding="latin-1", newline="")
+    stream = io.TextIOWrapper(file, encoding=encoding, errors="replace", newline="")
     try:
         number = 0
-        while line := stream.readline(MAX_LINE_BYTES):
+        # A line that is cut here is still too long for `read_csv`.
+        while line := stream.readline(limits.MAX_CSV_ROW_CHARACTERS + 1):
             number += 1
             check_is_text(line, number)
-            yield line if line.isascii() else decode_text(line.encode("latin-1"))
+            yield line
     finally:
         # Otherwise the wrapper would close the caller's file.
         if not file.closed:
@@ -68,12 +60,12 @@ def stream_lines(file: IO[bytes]) -> Generator[str, None, None]:
 
 def read_csv_rows(lines: Iterator[str], expected: Collection[str] = ()) -> Iterator[NumberedRow]:
     """Yield each row with the number of the line that it starts on. Raises UnreadableInputError or LimitError."""
-    first_lines = list(islice(lines, SAMPLE_LINES))
+    first_lines = list(islice(lines, FIRST_LINES))
     if first_lines and (declared := SEP_LINE.fullmatch(first_lines[0].rstrip("\r\n"))):
         delimiter = declared[1]
         first_lines[0] = "\n"
     else:
-        delimiter = _detect_delimiter(_skip_title(first_lines, expected))
+        delimiter = _find_delimiter(first_lines, expected)
 
     # These describe the row that looks most like the headings so far.
     width = 0
@@ -103,19 +95,22 @@ def read_csv_rows(lines: Iterator[str], expected: Collection[str] = ()) -> Itera
         ) from error
 
 
-def _skip_title(lines: list[str], expected: Collection[str]) -> list[str]:
-    """Return the lines from the headings onwards, so that a comma in a title is not taken for the delimiter."""
-    scores = [count_expected(CELL_TEXT.findall(line), expected) for line in lines[:MAX_ROWS_BEFORE_HEADINGS]]
-    return lines[scores.index(max(scores)) :] if scores else lines
+def _find_delimiter(lines: list[str], expected: Collection[str]) -> str:
+    """Return the delimiter of the heading row: the first line with the most expected headings, or with several cells."""
+
+    def rate_line(line: str) -> tuple[int, bool]:
+        headings, cells = max(_rate_split(line, delimiter, expected) for delimiter in DELIMITERS)
+        return headings, cells > 1
+
+    filled = [line[:MAX_HEADING_CHARACTERS] for line in lines if line.strip()]
+    heading_row = max(filled[:MAX_ROWS_BEFORE_HEADINGS], key=rate_line, default="")
+    return max(DELIMITERS, key=lambda delimiter: _rate_split(heading_row, delimiter, expected))
 
 
-def _detect_delimiter(lines: list[str]) -> str:
-    sample = "".join(line for line in lines if line.strip())[:SAMPLE_CHARACTERS]
-    # CleverCSV's patterns take minutes on text such as "a.a.a.a…", so it sees only the table's shape.
-    shape = CELL_TEXT.sub("a", sample)
-    dialect = clevercsv.Detector().detect(shape, delimiters=DELIMITERS)
-    # A table with one column has no delimiter.
-    return dialect.delimiter if dialect and dialect.delimiter else ","
+def _rate_split(line: str, delimiter: str, expected: Collection[str]) -> tuple[int, int]:
+    """Return how many expected headings and how many cells this delimiter gives."""
+    cells = next(csv.reader([line], delimiter=delimiter, skipinitialspace=True))
+    return count_expected(cells, expected), len(cells)
 
 
 def _holds_rows(cells: list[str], delimiter: str, width: int, *, is_spaced: bool) -> bool:

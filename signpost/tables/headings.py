@@ -16,6 +16,11 @@ def normalise_heading(heading: str) -> str:
     return "_".join(re.findall(r"[^\W_]+|[%£]", unicodedata.normalize("NFC", heading).casefold()))
 
 
+def name_key(name: str) -> str:
+    """Return the key of a record's name, in which symbols count: "<18 weeks" is not ">18 weeks"."""
+    return "_".join(re.findall(r"[^\W_]+|[%£<>≤≥=+]", unicodedata.normalize("NFC", name).casefold()))
+
+
 def heading_key(heading: str) -> str:
     """Return a looser key, which is the same for "Post code" and "Postcode"."""
     return normalise_heading(heading.replace("&", "and")).replace("_", "")

@@ -247,7 +247,7 @@ def open_table(
     A short row is padded with empty cells, unless `full_rows` is set: then it is an error, as in a truncated download.
     A row with extra cells is an error, unless `on_bad_row` is given: then it is called with the line and a message that
     starts "Line 3 has", and the row is skipped. An unmatched quotation mark is always an error.
-    With `line_by_line`, a CSV file has no size limit and may mix encodings. Use it for a publisher's national download.
+    With `line_by_line`, a CSV file has no size limit and no character is refused. Use it for a publisher's national download.
 
     Raises UnreadableInputError, on opening or while iterating.
     """

@@ -13,7 +13,7 @@ from django.utils.text import slugify
 from governance.indicators import actions, forecasts, values
 from governance.indicators.areas import Area, list_own_areas
 from governance.indicators.imports import dfe, release
-from governance.indicators.imports.actions import SavedFigure
+from governance.indicators.imports.actions import Figure
 from governance.indicators.periods import Period, list_periods, parse_period
 from governance.models import Indicator, Reading
 from governance.ui.base_forms import ActionModelForm, BaseActionForm
@@ -222,13 +222,13 @@ class ReleaseForm(forms.Form):
 
 
 class ReplaceForm(TextLimitsMixin, forms.Form):
-    """Ask about each uploaded figure that would end a private forecast, or replace a national statistic."""
+    """Ask about each uploaded figure that would end a private forecast, replace a national statistic, or is an odd size."""
 
-    def __init__(self, data: Any, *, figures: list[SavedFigure]) -> None:
+    def __init__(self, data: Any, *, figures: list[Figure]) -> None:
         super().__init__(data)
         self.lines = {}
         for figure in figures:
-            if figure.ends_private_forecast or figure.replaces_national_figure:
+            if figure.ends_private_forecast or figure.replaces_national_figure or figure.doubt:
                 name = f"line_{figure.line}"
                 self.lines[name] = figure.line
                 self.fields[name] = _build_replace_field(figure)
@@ -237,27 +237,33 @@ class ReplaceForm(TextLimitsMixin, forms.Form):
         return [line for name, line in self.lines.items() if self.cleaned_data[name] == "keep"]
 
 
-def _build_replace_field(figure: SavedFigure) -> forms.ChoiceField:
-    assert figure.old is not None
+def _build_replace_field(figure: Figure) -> forms.ChoiceField:
     indicator = figure.indicator
-    old = values.format_value(figure.old.value, indicator.unit, figure.old.symbol)
     new = values.format_reading(figure.new, indicator.unit)
     is_public = indicator.is_public and not figure.new.is_private
+    help_text = figure.doubt
     if figure.ends_private_forecast:
-        keep = f"Keep the private forecast of {old}"
-        help_text = "To update the forecast and keep it private, write “Forecast” in the file’s Type column."
-    else:
-        keep = f"Keep the Department for Education’s figure of {old}"
-        help_text = ""
+        help_text += " To update the forecast and keep it private, write “Forecast” in the file’s Type column."
     if figure.new.kind == Reading.Kind.ACTUAL:
         new = f"an actual of {new}"
     return forms.ChoiceField(
         label=f"{indicator}, {figure.period.label}",
-        choices=[("keep", keep), ("replace", f"Publish {new} instead" if is_public else f"Save {new} instead")],
+        choices=[("keep", _describe_keeping(figure)), ("replace", f"Publish {new}" if is_public else f"Save {new}")],
         widget=forms.RadioSelect,
-        help_text=help_text,
+        help_text=help_text.strip(),
         error_messages={"required": "Choose which figure to use."},
     )
+
+
+def _describe_keeping(figure: Figure) -> str:
+    if figure.old is None:
+        return "Leave this figure out"
+    old = values.format_value(figure.old.value, figure.indicator.unit, figure.old.symbol)
+    if figure.ends_private_forecast:
+        return f"Keep the private forecast of {old}"
+    if figure.replaces_national_figure:
+        return f"Keep the Department for Education’s figure of {old}"
+    return f"Keep {old}"
 
 
 class UploadForm(forms.Form):

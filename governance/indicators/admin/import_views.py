@@ -1,7 +1,7 @@
 """Import figures: one Department for Education table, a whole release, or a table of local figures."""
 
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import asdict, dataclass
 from datetime import date
 from functools import cached_property
@@ -20,9 +20,10 @@ from governance.indicators.admin.forms import ImportForm, ReleaseForm, ReplaceFo
 from governance.indicators.imports import dfe, release, table, units
 from governance.indicators.imports.actions import (
     FIGURES_CHANGED,
-    SavedFigure,
+    Figure,
+    check_figures,
     get_latest_version,
-    import_figures,
+    save_figures,
     validate_unchanged,
 )
 from governance.indicators.imports.dfe import Extract
@@ -58,8 +59,11 @@ class IndicatorImportView(GovernanceImportView):
         return super().render(*args, **context)
 
     @contextmanager
-    def lock_figures(self) -> Iterator[None]:
-        """Take the write lock, and refuse if a figure was saved while the file was being read."""
+    def lock_figures(self, *, dry_run: bool = False) -> Iterator[None]:
+        """Take the write lock, and refuse if a figure was saved while the file was being read. A preview only reads."""
+        if dry_run:
+            yield
+            return
         with transaction.atomic():
             raise_if_errors(validate_unchanged(self.version))
             yield
@@ -96,7 +100,7 @@ class ReadingsImportView(IndicatorImportView):
         doubt = units.describe_unit_doubt(extract, self.indicator)
         if doubt and not options.confirm_unit(self.indicator):
             raise UnreadableInputError(f"{doubt} Confirm or change the unit below.", code="unclear_unit")
-        with self.lock_figures():
+        with self.lock_figures(dry_run=dry_run):
             self.counts = actions.import_readings(
                 indicator=self.indicator,
                 extract=extract,
@@ -154,7 +158,7 @@ class ReleaseImportView(AllIndicatorsImportView):
         found = release.read_release(file)
         day = self.details["published_on"]
         published_on = date.fromisoformat(day) if day else None
-        with self.lock_figures():
+        with self.lock_figures(dry_run=dry_run):
             results = actions.import_release(release=found, published_on=published_on, dry_run=dry_run, by=self.by)
         rows = []
         problems = list(found.unread)
@@ -194,10 +198,17 @@ def _build_release_row(indicator: Indicator, extract: Extract, changes: actions.
 
 @dataclass(frozen=True, slots=True)
 class FigurePreview:
-    figure: SavedFigure
+    figure: Figure
     value: str
     change: str
     visibility: str
+
+
+@dataclass(frozen=True, slots=True)
+class CheckedFile:
+    figures: list[Figure]
+    empty_rows: int
+    warnings: list[str]
 
 
 class FiguresForm(forms.Form):
@@ -213,45 +224,51 @@ class FiguresUploadView(AllIndicatorsImportView):
     template_name = "governance/admin/indicators/upload.html"
     form_class = FiguresForm
     confirm_label = "Save figures"
+    checked: CheckedFile | None = None
 
     def get_options_form(self, data: Any) -> ReplaceForm:
-        """Try the file, to find the stored figures that it may replace only if the officer agrees."""
+        with suppress(*self.error_classes), self.upload.open() as file:  # `run` reports these
+            self.checked = self._check_file(file)
+        return ReplaceForm(data, figures=self.checked.figures if self.checked else [])
+
+    def _check_file(self, file: IO[bytes]) -> CheckedFile:
         warnings: list[str] = []
-        try:
-            with self.upload.open() as file:
-                rows = table.read(file, warn=warnings.append)
-            figures = import_figures(rows=rows, by=self.by, warn=warnings.append, dry_run=True)
-        except self.error_classes:  # `run` reports these, and the warnings
-            figures = []
-        return ReplaceForm(data, figures=figures)
+        rows = table.read(file, warn=warnings.append)
+        figures = check_figures(rows=rows, by=self.by, warn=warnings.append)
+        return CheckedFile(figures, len(rows) - len(figures), warnings)
 
     def run(self, file: IO[bytes], options: Any, *, dry_run: bool) -> ImportResult:
-        rows = table.read(file, warn=self.warnings.append)
-        keep = options.list_kept_lines()
-        with self.lock_figures():
-            figures = import_figures(rows=rows, by=self.by, warn=self.warnings.append, keep=keep, dry_run=dry_run)
+        checked = self.checked or self._check_file(file)
+        self.warnings += checked.warnings
+        kept_lines = options.list_kept_lines()
+        figures = [figure for figure in checked.figures if figure.line not in kept_lines]
+        if not dry_run:
+            with self.lock_figures():
+                save_figures(figures=figures, by=self.by)
         new = sum(figure.old is None for figure in figures)
         changed = sum(figure.is_changed for figure in figures)
         summary = f"Figures: {new:,} new, {changed:,} changed, {len(figures) - new - changed:,} unchanged"
-        if len(rows) > len(figures):
-            summary += f", {len(rows) - len(figures):,} not filled in"
+        if kept_lines:
+            summary += f", {len(kept_lines):,} left out"
+        if checked.empty_rows:
+            summary += f", {checked.empty_rows:,} not filled in"
         return ImportResult(
             summary, reverse("indicators_admin:index"), [_build_figure_row(figure) for figure in figures]
         )
 
 
-def _build_figure_row(figure: SavedFigure) -> FigurePreview:
+def _build_figure_row(figure: Figure) -> FigurePreview:
     value = format_value(figure.new.value, figure.indicator.unit)
     return FigurePreview(figure, value, _describe_change(figure), _describe_visibility(figure))
 
 
-def _describe_change(figure: SavedFigure) -> str:
+def _describe_change(figure: Figure) -> str:
     if figure.old is None:
         return "New"
     return f"Replaces {format_reading(figure.old, figure.indicator.unit)}" if figure.is_changed else "Unchanged"
 
 
-def _describe_visibility(figure: SavedFigure) -> str:
+def _describe_visibility(figure: Figure) -> str:
     if not figure.indicator.is_public:
         return "No, the indicator is private"
     if figure.new.is_private:

@@ -15,7 +15,7 @@ from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.tables.cells import normalise_text
 from signpost.tables.csv_safety import unescape_formula
-from signpost.tables.headings import normalise_heading
+from signpost.tables.headings import name_key
 from signpost.tables.reader import Table, describe_hidden, open_table
 
 HEADINGS = ("Indicator", "Period", "Value", "Type")
@@ -26,6 +26,8 @@ FIELD_BY_COLUMN = {
     **dict.fromkeys(("value", "figure"), "value"),
     **dict.fromkeys(("type", "kind"), "kind"),
 }
+# A title with one of these says that the figures below it are not in full.
+SCALE_WORDS = {"£000", "£000s", "£k", "£m", "£bn", "000s", "thousands", "millions"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,6 +44,7 @@ def read(file: IO[bytes], warn: Callable[[str], None]) -> list[FigureRow]:
     rows: list[FigureRow] = []
     with open_table(file, expected=FIELD_BY_COLUMN) as table:
         positions = _find_columns(table)
+        _reject_scaled_table(table)
         for row in table:
             if content := table.describe_non_data(row):
                 warn(f"Line {row.line} holds {content} and is ignored.")
@@ -56,6 +59,17 @@ def read(file: IO[bytes], warn: Callable[[str], None]) -> list[FigureRow]:
     if table.hidden_lines:
         warn(describe_hidden(table.hidden_lines))
     return rows
+
+
+def _reject_scaled_table(table: Table) -> None:
+    for line, title in table.titles.items():
+        words = name_key(title).replace("£_", "£").split("_")
+        if SCALE_WORDS.intersection(words):
+            message = (
+                f"Line {line}, “{title[:100]}”, gives a scale such as thousands. "
+                "Write each figure in full, like £4,200,000 or £4.2m, and remove that line."
+            )
+            raise UnreadableInputError(message, code="scaled_figures")
 
 
 def _tidy(cell: str) -> str:
@@ -86,11 +100,11 @@ def _find_columns(table: Table) -> dict[str, int]:
 def list_template_rows(today: date) -> list[tuple[str, str, str, str]]:
     """Return a row for each figure that is due, for the indicators that the DfE does not supply."""
     all_series = load_series(Indicator.objects.filter(import_column=""), public=False).values()
-    titles = Counter(normalise_heading(indicator.title) for indicator in Indicator.objects.all())
+    titles = Counter(name_key(indicator.title) for indicator in Indicator.objects.all())
     rows = []
     for series in all_series:
         indicator = series.indicator
-        name = indicator.title if titles[normalise_heading(indicator.title)] == 1 else indicator.slug
+        name = indicator.title if titles[name_key(indicator.title)] == 1 else indicator.slug
         rows += [(name, period.label, "", "") for period in _list_due(series, today)]
     return rows
 

@@ -18,7 +18,7 @@ from governance.plan import validators
 from signpost.inputs.limits import MAX_LONG_TEXT
 from signpost.tables.cells import CONTROL_CHARACTER, is_error_value
 from signpost.tables.dates import DateParser, parse_uk_date
-from signpost.tables.headings import normalise_heading
+from signpost.tables.headings import name_key
 
 Status = ProgressUpdate.Status
 
@@ -44,7 +44,7 @@ MAX_TITLE = PlanAction._meta.get_field("title").max_length or 0
 
 def match_key(text: str) -> str:
     """Ignore case, spacing and punctuation, which change when text is retyped or pasted."""
-    return normalise_heading(text.replace("&", " and ")) or text
+    return name_key(text.replace("&", " and ")) or text
 
 
 def quote(text: str) -> str:

@@ -77,11 +77,11 @@ class Preview:
     skipped: list[str] = field(default_factory=list)
     colour_questions: dict[str, Question] = field(default_factory=dict)
 
-    def ask(self, label: str, help_text: str, default: str = "") -> str:
-        """Add a question, and return the user's answer or else the default."""
-        name = f"answer-{sha256(label.encode()).hexdigest()[:16]}"
+    def ask(self, label: str, help_text: str, default: str = "", *, key: str = "") -> str:
+        """Add a question, and return the user's answer or else the default. Those with one `key` are asked once."""
+        name = f"answer-{sha256((key or label).encode()).hexdigest()[:16]}"
         answer = " ".join(self.answers.get(name, default).split())
-        self.questions[name] = Question(label, help_text, answer)
+        self.questions.setdefault(name, Question(label, help_text, answer))
         return answer
 
     @property

@@ -214,10 +214,23 @@ class _RowReader:
         try:
             return read_timescale(row.cells["due_on"], self.year, self.parse_date)
         except ValueError as error:
+            text = row.cells["due_on"]
             settled = format_due(existing.due_on, existing.due_period) if existing else ""
-            if answer := self.preview.ask(label, str(error), settled or suggest_timescale(row.cells["due_on"])):
+            if text:
+                answer = self._ask_about_timescale(text, str(error), settled)
+            else:
+                answer = self.preview.ask(label, str(error), settled)
+            if answer:
                 return read_timescale(answer, self.year)
             raise
+
+    def _ask_about_timescale(self, text: str, problem: str, settled: str) -> str:
+        """Ask once for all the rows with this timescale. Actions that already have different dates keep them."""
+        label = f"Due date for every action marked {quote(text)}"
+        if settled:
+            label += f" that is now due {settled}"
+        key = f"timescale {cells.match_key(text)} {settled}"
+        return self.preview.ask(label, problem, settled or suggest_timescale(text), key=key)
 
     def _read_lead(self, action: ImportedAction, name: str, text: str) -> None:
         owner, post, is_unsure = self.leads.read(text)

@@ -9,6 +9,9 @@ FORMAT_LITERAL = re.compile(r'\[(?!h+]).*?]|".*?"|\\.|;.*')
 # This format follows the computer's settings, so in the UK it shows no AM or PM even if it has them.
 SYSTEM_TIME = ("[$-f400]", "[$-x-systime]")
 FIXED_DECIMALS = re.compile(r"0\.(0+)")
+# In `0.0,,"m"`, each comma divides the number by 1,000, and the letter is only text.
+SCALE = re.compile(r'[0#](?P<commas>,*)[\\" ]*(?P<suffix>k|thousand|m|million|bn|billion)(?![a-z])', re.IGNORECASE)
+POWERS_OF_1000 = {"k": 1, "thousand": 1, "m": 2, "million": 2, "bn": 3, "billion": 3}
 # A cell shown as "Mar-28" is stored as 1 March, but nobody chose that day.
 PARTIAL_DATES = {"my": "%B %Y", "y": "%Y", "m": "%B"}
 
@@ -58,6 +61,11 @@ def _format_time(value: time, codes: str) -> str:
 
 
 def _format_number(value: float, number_format: str) -> str:
+    if scale := SCALE.search(number_format):
+        power = len(scale["commas"])
+        is_stored_in_full = power == POWERS_OF_1000[scale["suffix"].lower()]
+        if not is_stored_in_full:
+            return f"{value / 1000**power:.15g}{scale['suffix']}"
     # Minute 4.10 is stored as 4.1, and only its format shows the zero.
     if (decimals := FIXED_DECIMALS.fullmatch(number_format)) and value % 1:
         shown = f"{value:.{len(decimals[1])}f}"

@@ -6,6 +6,7 @@ from openpyxl import Workbook
 
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
+from signpost.tables.accents import list_accented_words
 from signpost.tables.reader import open_table
 from tests.errors import raises_code
 
@@ -37,9 +38,10 @@ def test_detects_the_encoding(encoding):
     assert read(TEXT.encode(encoding)) == [(2, "Café, £5", "2025-03-13")]
 
 
-def test_line_by_line_has_no_size_limit_and_reads_mixed_encodings(monkeypatch):
-    monkeypatch.setattr(limits, "MAX_CSV_BYTES", 10)
-    data = "Title\rCafé\r".encode("utf-8-sig") + "Zoë’s\r".encode("cp1252")
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "cp1252", "utf-16"])
+def test_line_by_line_has_no_size_limit(monkeypatch, encoding):
+    monkeypatch.setattr(limits, "MAX_CSV_BYTES", 14)
+    data = "Title\rCafé\rZoë’s\r".encode(encoding)
 
     with open_table(BytesIO(data), line_by_line=True) as table:
         assert [row.get("title") for row in table] == ["Café", "Zoë’s"]
@@ -100,7 +102,6 @@ def test_error_names_the_line_or_limit(data, message):
     ("data", "code"),
     [
         (b"\n,,\n", "empty"),
-        (TEXT.encode() + TEXT.encode("cp1252"), "mixed_encodings"),
         (b"PK\x03\x04 and no more", "damaged_workbook"),
         (b"\xd0\xcf\x11\xe0", "unsupported_format"),
     ],
@@ -179,3 +180,38 @@ def test_a_comma_in_a_title_is_not_the_delimiter():
     data = b"Actions, 2026\nTitle;Due date\nTravel, at 16;May\nClubs, at 16;June\n"
 
     assert read(data) == [(3, "Travel, at 16", "May"), (4, "Clubs, at 16", "June")]
+
+
+@pytest.mark.parametrize("delimiter", [",", ";", "\t"])
+@pytest.mark.parametrize("bullet", ["- swimming;", "•\tswimming", "swimming | crafts"])
+@pytest.mark.parametrize("count", [1, 24, 200])
+def test_a_bulleted_list_does_not_change_the_delimiter(delimiter, bullet, count):
+    title = "\n".join(["We offer:", *[bullet] * 5])
+    rows = [["Title", "Due date", "Lead"], *[[f'"{title}"', "May", "Health"]] * count]
+    data = "\n".join(delimiter.join(row) for row in rows).encode()
+
+    assert [row[1:] for row in read(data)] == [(title, "May")] * count
+
+
+@pytest.mark.parametrize(
+    ("value", "number_format", "text"),
+    [
+        (74.1, '"£"0.0"m"', "74.1m"),
+        (74_100, r"#,##0\k", "74100k"),
+        (74_100, '0.0," million"', "74.1million"),
+        (74_100_000, '"£"0.0,,"m"', "74100000"),
+        (74_100_000, "#,##0,", "74100000"),
+        (18, '0" months"', "18"),
+    ],
+)
+def test_a_scaled_number_keeps_its_size(value, number_format, text):
+    workbook = build_workbook(Figures=[["Title"], [value]])
+    workbook["Figures"]["A2"].number_format = number_format
+
+    assert read(save(workbook)) == [(2, text, "")]
+
+
+def test_lists_a_word_for_each_accent_so_that_mixed_encodings_show():
+    assert list_accented_words(BytesIO("Name,Cost\nCafé club,£3\nZoë’s café,£4\n".encode())) == ["Café", "Zoë’s", "£3"]
+    assert "CafÃ©" in list_accented_words(BytesIO(TEXT.encode() + TEXT.encode("cp1252")))
+    assert list_accented_words(BytesIO(save(build_workbook(Clubs=[["Café"]])))) == []

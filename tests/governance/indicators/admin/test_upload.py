@@ -6,6 +6,8 @@ from io import BytesIO
 import pytest
 from bs4 import BeautifulSoup
 from django.core.files.uploadedfile import SimpleUploadedFile
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from openpyxl import Workbook
 
@@ -201,3 +203,81 @@ def test_the_template_lists_what_is_due_and_can_be_uploaded(lead):
 def test_an_auditor_cannot_upload(lead):
     assert preview(accounts.signed_in("Auditor"), "Appeals,Q1 2040/41,20,").status_code != 200
     assert not Reading.objects.exists()
+
+
+def test_a_preview_opens_no_transaction(lead):
+    upload(lead, "Appeals,Q1 2040/41,20,")
+
+    with CaptureQueriesContext(connection) as queries:
+        response = preview(lead, "Appeals,Q1 2040/41,21,\nAppeals,Q2 2040/41,22,")
+
+    assert [row[3] for row in read_rows(response)] == ["Replaces 20", "New"]
+    assert [query["sql"] for query in queries if not query["sql"].startswith("SELECT")] == []
+
+
+def test_the_first_row_decides_a_new_indicators_type_of_year(lead):
+    rows = "spending,2037/38 academic year,£5m,\nspending,2038/39,£5m,\nspending,2039/40 financial year,£5m,"
+
+    [error] = preview(lead, rows).context["form"].non_field_errors()
+
+    assert error.startswith("Line 4: This indicator uses academic years")
+
+
+@pytest.mark.parametrize(("choice", "count"), [("keep", 1), ("replace", 2)])
+@pytest.mark.parametrize(("value", "doubt"), [("74100", "947 times smaller"), ("7410000000", "106 times larger")])
+def test_a_figure_of_a_very_different_size_is_a_question(lead, value, doubt, choice, count):
+    upload(lead, "spending,2038/39,£70.2m,")
+
+    url = preview(lead, f"spending,2039/40,{value},").url
+    assert f"{doubt} than £70,200,000" in officers.words(lead.get(url))
+    assert lead.post(url).context["form"].has_error("line_2", "required")
+    answer(lead, url, choice)
+
+    assert Reading.objects.count() == count
+
+
+def test_spending_is_compared_with_its_budget_in_the_same_file(lead):
+    spending = Indicator.objects.get(slug="spending")
+    spending.compare_with = actions.save_indicator(
+        indicator=Indicator(slug="budget", title="Budget", unit="pounds"), by=BY
+    )
+    spending.is_compared_with_budget = True
+    actions.save_indicator(indicator=spending, by=BY)
+
+    url = preview(lead, "spending,2039/40,74100,\nbudget,2039/40,£70m,").url
+
+    assert "smaller than £70,000,000 (Budget, 2039/40)" in officers.words(lead.get(url))
+
+
+@pytest.mark.parametrize("title", ["High needs monitoring (£000)", "Spending £’000s", "Spending in £m"])
+def test_a_table_in_thousands_is_refused(lead, title):
+    response = preview(lead, f"{title}\n\n{HEADINGS}spending,2039/40,74100,".encode())
+
+    assert "gives a scale" in response.context["form"].non_field_errors()[0]
+
+
+def test_a_cell_shown_in_millions_is_read_in_full(lead):
+    workbook = Workbook()
+    workbook.active.append(["Indicator", "Period", "Value"])
+    workbook.active.append(["spending", "2039/40", 74.1])
+    workbook.active["C2"].number_format = '"£"0.0"m"'
+    workbook.save(file := BytesIO())
+
+    upload(lead, file.getvalue())
+
+    assert Reading.objects.get().value == 74_100_000
+
+
+def test_less_than_is_not_more_than(lead):
+    actions.save_indicator(indicator=Indicator(slug="waits", title="Children waiting <18 weeks"), by=BY)
+
+    [error] = preview(lead, "Children waiting >18 weeks,2039/40,500,").context["form"].non_field_errors()
+
+    assert "There is no indicator called" in error
+    assert upload(lead, "children waiting < 18 weeks,2039/40,500,")[0][3] == "New"
+
+
+def test_the_preview_shows_accented_words(lead):
+    response = preview(lead, "Indicator,Period,Value,Note\nAppeals,Q1 2040/41,20,From Zoë".encode())
+
+    assert "<strong>Zoë</strong>" in response.content.decode()

@@ -190,6 +190,24 @@ def test_the_lead_maps_a_column_and_settles_a_date_on_the_screen(send_board, yea
     assert not rows_containing("Bloggs")
 
 
+def test_one_answer_settles_every_action_with_that_timescale(year):
+    rows = "Priority,Action,Timescale|Inclusion,Audit,Short|Inclusion,Train,short|Inclusion,Survey,Medium"
+    short, medium = read_actions(csv_file(rows), year).questions
+
+    preview = read_actions(csv_file(rows), year, answers={short: "December 2027", medium: "May 2028"})
+
+    assert [action.values["due_on"].month for action in preview.actions] == [12, 12, 5]
+
+
+def test_importing_a_timescale_again_keeps_each_actions_own_date(send_board, year):
+    priority = content.add_priority(year=year, number=1, title="Inclusion", by=send_board.lead)
+    for title, due_on in (("Waits <18 weeks", date(2027, 12, 31)), ("Waits >18 weeks", date(2028, 5, 31))):
+        content.add_action(priority=priority, title=title, due_on=due_on, by=send_board.lead)
+    rows = "Priority,Action,Timescale|Inclusion,Waits <18 weeks,Short|Inclusion,Waits >18 weeks,Short"
+
+    assert [action.outcome for action in read_actions(csv_file(rows), year).actions] == ["unchanged", "unchanged"]
+
+
 def read_case(name, year, **choices):
     return read_actions(BytesIO((CASES / name).read_bytes()), year, **choices)
 
