@@ -1,7 +1,6 @@
 """The admin view for importing a file in three steps: upload, preview and confirm."""
 
 from collections.abc import Sequence
-from contextlib import suppress
 from dataclasses import dataclass
 from http import HTTPStatus
 from typing import IO, Any
@@ -17,7 +16,7 @@ from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
 
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.pending_uploads import PendingUpload, UploadGoneError
-from signpost.tables.accents import list_accented_words
+from signpost.tables.accents import warn_about_accents
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,11 +102,6 @@ class ImportView(WagtailAdminTemplateMixin, View):
     def upload(self) -> PendingUpload:
         return PendingUpload(f"{self.request.user.pk} {self.action_url}")
 
-    def list_accented_words(self) -> list[str]:
-        with suppress(UploadGoneError), self.upload.open() as file:
-            return list_accented_words(file)
-        return []
-
     def _start_import(self, is_post: bool) -> HttpResponse:
         form = self.get_form(self.request.POST, self.request.FILES) if is_post else self.get_form()
         if form.is_valid():
@@ -142,6 +136,9 @@ class ImportView(WagtailAdminTemplateMixin, View):
     def _try_import(self, options: forms.Form, *, errors_to: forms.Form, dry_run: bool) -> ImportResult | None:
         try:
             with self.upload.open() if dry_run else self.upload.consume() as file:
+                if dry_run:
+                    self.warnings += warn_about_accents(file)
+                    file.seek(0)
                 return self.run(file, options, dry_run=dry_run)
         except self.error_classes as error:
             for message in getattr(error, "reasons", None) or str(error).splitlines():

@@ -3,11 +3,10 @@
 import re
 from typing import IO
 
-from signpost.inputs.exceptions import UnreadableInputError
-from signpost.inputs.limits import MAX_CSV_BYTES, LimitError
-from signpost.inputs.text import read_text
+from signpost.inputs.limits import MAX_CSV_BYTES
+from signpost.inputs.text import EXCEL, detect_encoding
 
-from .reader import is_workbook
+from .reader import ZIP_SIGNATURE
 
 MAX_WORDS = 6
 # The most characters that are shown on each side of an accent.
@@ -15,15 +14,22 @@ REACH = 20
 WORD_BREAK = re.compile(r'[\s,;|"<>]')
 
 
-def list_accented_words(file: IO[bytes]) -> list[str]:
-    """Return a word for each different accent or symbol, letters first. An Office file has no encoding to get wrong."""
-    try:
-        if is_workbook(file):
-            return []
-        file.seek(0)
-        text = read_text(file.read(MAX_CSV_BYTES))
-    except (LimitError, UnreadableInputError):  # The importer reports these.
+def warn_about_accents(file: IO[bytes]) -> list[str]:
+    """Return a warning if the file's encoding had to be guessed. Unicode and Office files cannot be misread."""
+    file.seek(0)
+    data = file.read(MAX_CSV_BYTES)
+    if data.startswith(ZIP_SIGNATURE):
         return []
+    encoding = detect_encoding(data)
+    if encoding not in EXCEL:
+        return []
+    words = ", ".join(_list_accented_words(data.decode(encoding, "replace")))
+    advice = "If one looks wrong, save the file as UTF-8 (“CSV UTF-8” in Excel) and upload it again."
+    return [f"Check the accents and symbols in these words: {words}. {advice}"] if words else []
+
+
+def _list_accented_words(text: str) -> list[str]:
+    """Return a word for each different accent or symbol, letters first."""
     accents = [character for character in set(text) if not character.isascii() and character.isprintable()]
     accents.sort(key=lambda character: (not character.isalpha(), character))
     words = (_get_word_at(text, text.index(accent)) for accent in accents[: MAX_WORDS * 2])

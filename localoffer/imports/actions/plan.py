@@ -36,6 +36,7 @@ from localoffer.suggestions.suggester import Suggester
 from search.lib import dates
 from signpost.caching.table_versions import ignore_other_writers
 from signpost.inputs.exceptions import UnreadableInputError
+from signpost.tables.accents import warn_about_accents
 from signpost.transactions import batch_transaction, batched, delete_in_batches, update_in_batches
 
 # Warn that a feed may be incomplete if more than this share of its listings is missing.
@@ -109,6 +110,9 @@ def populate_plan(
         delete_in_batches(plan.rows.all())
     else:
         plan.state = PlanState.WAITING
+        if plan.file:
+            with plan.file.open("rb") as file:
+                plan.trouble = "\n".join(warn_about_accents(file) + plan.warnings)
         delete_upload(plan)
         plan.file = ""
         source.last_read_on = dates.today()

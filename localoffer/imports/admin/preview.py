@@ -1,6 +1,5 @@
 """The admin view of an import's preview or results."""
 
-from contextlib import suppress
 from typing import Any
 from uuid import UUID
 
@@ -29,7 +28,6 @@ from localoffer.models import Choice, ImportPlan, Outcome, PlanRow, PlanState, R
 from localoffer.models.imports import PlanRowQuerySet
 from localoffer.ui.views import BaseAdminView
 from signpost.screens.action_view import Crumb
-from signpost.tables.accents import list_accented_words
 from signpost.transactions import batch_transaction, batched, update_in_batches
 
 PAGE_SIZE = 25
@@ -57,13 +55,6 @@ class PlanView(ProgressMixin, BaseAdminView, SingleObjectMixin, TemplateView):
 
     def get_crumbs(self) -> list[Crumb]:
         return [("Imports", reverse("imports:index"))]
-
-    def list_accented_words(self) -> list[str]:
-        if self.object.state != PlanState.WAITING or not self.object.file:
-            return []
-        with suppress(FileNotFoundError), self.object.file.open("rb") as file:
-            return list_accented_words(file)
-        return []
 
     @cached_property
     def sections(self) -> dict[str, Section]:

@@ -139,7 +139,9 @@ def test_import_previews_then_adds_the_valid_rows():
     )
 
     preview = editor.post(IMPORT, {"file": SimpleUploadedFile("old.csv", text.encode("cp1252"))}).context
-    assert (len(preview["view"].warnings), Redirect.objects.count()) == (4, 1)
+    accents, *rejected = preview["view"].warnings
+    assert "café" in accents
+    assert (len(rejected), Redirect.objects.count()) == (4, 1)
     editor.post(preview["view"].action_url, {"confirm": preview["choices"]})
 
     assert dict(Redirect.objects.values_list("old_path", "redirect_link")) == {

@@ -68,6 +68,15 @@ def test_a_table_is_mapped_once_applied_and_undone(editor: Client, source: Sourc
     assert "To add (1)" in page.content.decode()
 
 
+def test_the_preview_of_a_windows_file_shows_its_accented_words(editor: Client, source: Source) -> None:
+    Source.objects.update(columns={"Name": "name"})
+    file = SimpleUploadedFile("clubs.csv", "Name\nZoë’s café club\n".encode("cp1252"))
+
+    page = editor.post(reverse("imports:read"), {"source": source.pk, "file": file}, follow=True)
+
+    assert "these words: café, Zoë’s." in page.content.decode()
+
+
 def test_source_name_cannot_be_changed(editor: Client, source: Source) -> None:
     url = reverse("source:edit", args=[source.pk])
 

@@ -6,7 +6,7 @@ from openpyxl import Workbook
 
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
-from signpost.tables.accents import list_accented_words
+from signpost.tables.accents import warn_about_accents
 from signpost.tables.reader import open_table
 from tests.errors import raises_code
 
@@ -211,7 +211,19 @@ def test_a_scaled_number_keeps_its_size(value, number_format, text):
     assert read(save(workbook)) == [(2, text, "")]
 
 
-def test_lists_a_word_for_each_accent_so_that_mixed_encodings_show():
-    assert list_accented_words(BytesIO("Name,Cost\nCafé club,£3\nZoë’s café,£4\n".encode())) == ["Café", "Zoë’s", "£3"]
-    assert "CafÃ©" in list_accented_words(BytesIO(TEXT.encode() + TEXT.encode("cp1252")))
-    assert list_accented_words(BytesIO(save(build_workbook(Clubs=[["Café"]])))) == []
+@pytest.mark.parametrize(
+    ("data", "words"),
+    [
+        ("Name,Cost\nCafé club,£3\nZoë’s café,£4\n".encode("cp1252"), ": Café, Zoë’s, £3."),
+        (TEXT.encode() + TEXT.encode("cp1252"), "CafÃ©"),
+    ],
+    ids=["windows", "mixed"],
+)
+def test_a_guessed_encoding_shows_a_word_for_each_accent(data, words):
+    [warning] = warn_about_accents(BytesIO(data))
+    assert words in warning
+
+
+def test_unicode_and_workbooks_need_no_check_of_their_accents():
+    assert warn_about_accents(BytesIO(TEXT.encode())) == []
+    assert warn_about_accents(BytesIO(save(build_workbook(Clubs=[["Café"]])))) == []

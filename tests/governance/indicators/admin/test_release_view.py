@@ -7,6 +7,8 @@ from zipfile import ZIP_DEFLATED, ZipFile
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.core.management import call_command
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 
 from governance.indicators import actions, selectors
@@ -68,6 +70,13 @@ def test_one_upload_is_previewed_then_fills_every_indicator(lead):
     reading = Reading.objects.get(indicator__slug="ehc-plans", area_code="E08000026", period="2024/25")
     assert (reading.value, reading.published_on) == (1250, date(2025, 6, 26))
     assert reading.release == "Education, health and care plans, reporting year 2025"
+
+
+def test_a_preview_opens_no_transaction(lead):
+    with CaptureQueriesContext(connection) as queries:
+        assert preview(lead, build_release()).context["preview"]
+
+    assert [query["sql"] for query in queries if "SAVEPOINT" in query["sql"]] == []
 
 
 def test_a_second_upload_previews_only_what_changed(lead):

@@ -278,6 +278,6 @@ def test_less_than_is_not_more_than(lead):
 
 
 def test_the_preview_shows_accented_words(lead):
-    response = preview(lead, "Indicator,Period,Value,Note\nAppeals,Q1 2040/41,20,From Zoë".encode())
+    response = preview(lead, "Indicator,Period,Value,Note\nAppeals,Q1 2040/41,20,From Zoë’s café\n".encode("cp1252"))
 
-    assert "<strong>Zoë</strong>" in response.content.decode()
+    assert "these words: café, Zoë’s." in officers.words(response)
