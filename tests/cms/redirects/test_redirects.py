@@ -131,6 +131,15 @@ def test_an_editor_redirects_to_a_document(client):
     assert client.get("/files/Old%20menu.txt")["Location"] == document.url
 
 
+def test_the_preview_shows_an_accented_address_if_the_encoding_was_guessed():
+    file = SimpleUploadedFile("old.csv", "From,To\n/café.aspx,/a/\n".encode("cp1252"))
+
+    preview = signed_in("Editor").post(IMPORT, {"file": file}).context
+
+    [warning] = preview["view"].warnings
+    assert "Check the accents and symbols in these words: /caf" in warning
+
+
 def test_import_previews_then_adds_the_valid_rows():
     editor = signed_in("Editor")
     Redirect.add_redirect("/known", "/kept/")
@@ -138,10 +147,8 @@ def test_import_previews_then_adds_the_valid_rows():
         "From,To\nhttps://old.example.org/café.aspx?id=1,/a/\n\n/café.aspx?id=1,/b/\n/known,/c/\n/plan/,/d/\n/short\n"
     )
 
-    preview = editor.post(IMPORT, {"file": SimpleUploadedFile("old.csv", text.encode("cp1252"))}).context
-    accents, *rejected = preview["view"].warnings
-    assert "café" in accents
-    assert (len(rejected), Redirect.objects.count()) == (4, 1)
+    preview = editor.post(IMPORT, {"file": SimpleUploadedFile("old.csv", text.encode())}).context
+    assert (len(preview["view"].warnings), Redirect.objects.count()) == (4, 1)
     editor.post(preview["view"].action_url, {"confirm": preview["choices"]})
 
     assert dict(Redirect.objects.values_list("old_path", "redirect_link")) == {
