@@ -16,6 +16,7 @@ from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
 
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.pending_uploads import PendingUpload, UploadGoneError
+from signpost.tables.accents import warn_about_accents
 
 
 @dataclass(frozen=True, slots=True)
@@ -135,6 +136,9 @@ class ImportView(WagtailAdminTemplateMixin, View):
     def _try_import(self, options: forms.Form, *, errors_to: forms.Form, dry_run: bool) -> ImportResult | None:
         try:
             with self.upload.open() if dry_run else self.upload.consume() as file:
+                if dry_run:
+                    self.warnings += warn_about_accents(file)
+                    file.seek(0)
                 return self.run(file, options, dry_run=dry_run)
         except self.error_classes as error:
             for message in getattr(error, "reasons", None) or str(error).splitlines():
