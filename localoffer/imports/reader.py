@@ -15,6 +15,7 @@ from localoffer.imports.formats.warnings import ImportWarnings
 from localoffer.imports.schools import mapper as school_mapper
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing
+from localoffer.imports.writer.time_answers import is_answered
 from localoffer.models.imports import SCHOOLS_SOURCE
 from signpost.transactions import batched
 
@@ -82,6 +83,8 @@ class ListingReader:
                 value = next(rows, _END)
                 number = value.row if isinstance(value, TableRow) else position
                 parsed = None if value is _END else self._parse(value, number)
+            if parsed and warnings.questions and is_answered(parsed[1], self.source):
+                warnings.drop_questions()
             if warnings.pending:
                 label = f"row {number}" if isinstance(value, TableRow) else _row_label(value, number)
                 for line in warnings.take("source" if value is _END else label):

@@ -130,5 +130,4 @@ def find_likely_hours(name: str, description: str) -> range | None:
         return MORNING
     if any(word in name for word in _EVENING_NAMES) or any(phrase in text for phrase in _NIGHTS_OUT):
         return EVENING
-    # A youth club's “7-9” is in the evening, but its “10-12” is not.
-    return range(18, 20) if "youth" in name else None
+    return None

@@ -13,6 +13,7 @@ from django.template.defaultfilters import pluralize
 
 from localoffer.imports.formats.row import Row
 from localoffer.imports.formats.unsure import mark_unsure
+from localoffer.imports.formats.warnings import ask
 from localoffer.imports.types import Values
 from localoffer.models import Frequency
 from localoffer.models.services.time_checks import NO_DATES, build_time_check
@@ -57,13 +58,13 @@ def read_rule(row: Row, schedule: Values) -> Values:
     if converted and (count or until):
         converted = _end_series(converted, count)
     if converted is None:
-        row.warn("freq", "the repeat rule cannot be turned into dates, so it is shown as text")
+        ask(row.at("freq"), "the repeat rule cannot be turned into dates, so it is shown as text")
         undated = as_text(stated, others=others, count=count)
         words = undated["description"].removeprefix(stated["description"]).strip()
         hours = {name: stated[name] for name in ("opens_at", "closes_at")}
         return mark_unsure(undated, words, [hours], "Its repeat rule cannot be turned into dates.")
     if converted["interval"] > 1 and converted["freq"] and not _first_day(converted):
-        row.warn("interval", "there is no start date to count from, so no dates are shown")
+        ask(row.at("interval"), "there is no start date to count from, so no dates are shown")
         # The pattern is right as far as it goes, so it stays in the API.
         words = as_text(converted | {"description": ""})["description"]
         time_check = build_time_check(words, [], "It does not say which weeks.")

@@ -6,7 +6,7 @@ from django.utils.text import capfirst
 
 from localoffer.imports.formats.recurrence import as_timetable, describe_hours, describe_period
 from localoffer.imports.formats.unsure import is_offer, mark_unsure
-from localoffer.imports.formats.warnings import warn
+from localoffer.imports.formats.warnings import ask, warn
 from localoffer.imports.types import Listing, Values
 from localoffer.models.services.time_checks import build_time_check
 from localoffer.schedules.descriptions import describe_pattern, describe_season, join_with_and
@@ -52,7 +52,7 @@ def _check_hours(schedule: Values) -> Values:
     if ends_next_day(*likely):
         return schedule
     words = _describe(schedule)
-    warn("Times", f"“{describe_hours(*stated)}” is unlikely, so no dates are shown until you answer it in Check times")
+    ask("Times", f"“{describe_hours(*stated)}” is unlikely, so no dates are shown until you answer it in Check times")
     guess = schedule | {"opens_at": likely[0], "closes_at": likely[1]}
     return mark_unsure(schedule, words, [guess], f"{Doubt.AM_OR_PM}.")
 
@@ -76,7 +76,7 @@ def _correct(schedule: Values, verdicts: list[Verdict]) -> Values:
     if verdicts[0].is_sure:
         warn("Dates", f"{reason}, so that is used instead of every week")
         return guesses[0]
-    warn("Dates", f"{reason}, so no dates are shown until you answer it in Check times")
+    ask("Dates", f"{reason}, so no dates are shown until you answer it in Check times")
     return mark_unsure(_without_weekly_wording(schedule), _describe(schedule), guesses, f"{capfirst(reason)}.")
 
 

@@ -3,6 +3,7 @@
 Any format or source can call these functions while it yields or maps a row:
 
     warn("phone", "“1.63296E+09” is not a phone number")  # one line, labelled with the current row
+    ask("Times", "“Fri 7-9” is shown as written")  # the same, but left out once Check times has the answer
     report_stored("Notes")  # a column or field that only editors see; named once for each import
     ignore("Completed by")  # one that is not stored at all
 
@@ -37,6 +38,13 @@ def warn(field: str, reason: str, *, row: str = "") -> None:
         warnings.pending[row, f"{field}: {reason}"] = None
 
 
+def ask(field: str, reason: str, *, row: str = "") -> None:
+    """Like `warn()`, for a session that goes to Check times."""
+    warn(field, reason, row=row)
+    if (warnings := _current.get()) is not None:
+        warnings.questions.add((row, f"{field}: {reason}"))
+
+
 def ignore(field: str) -> None:
     """Report a column or field that is not stored."""
     if (warnings := _current.get()) is not None:
@@ -64,6 +72,8 @@ class ImportWarnings:
         self.pending: dict[tuple[str, str], None] = {}
         self.stored: dict[str, None] = {}
         self.ignored: dict[str, None] = {}
+        # The pending warnings that came from `ask`.
+        self.questions: set[tuple[str, str]] = set()
 
     def __enter__(self) -> Self:
         self._token = _current.set(self)
@@ -76,7 +86,13 @@ class ImportWarnings:
         """Return and clear the pending warnings, as “row: field: reason” lines."""
         lines = [" ".join(f"{row or current_row}: {text}".split()) for row, text in self.pending]
         self.pending.clear()
+        self.questions.clear()
         return lines
+
+    def drop_questions(self) -> None:
+        for question in self.questions:
+            del self.pending[question]
+        self.questions.clear()
 
     def describe_unpublished(self) -> list[str]:
         """Return a line that names the stored fields, and one that names the ignored fields, if there are any."""

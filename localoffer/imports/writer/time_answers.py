@@ -6,13 +6,15 @@ from itertools import product
 from operator import itemgetter
 from uuid import UUID, uuid5
 
+from django.db.models import Q
+
 from localoffer.imports.diff import field_values
 from localoffer.imports.formats.unsure import is_offer
 from localoffer.imports.types import Listing, Values
 from localoffer.imports.writer.stored_rows import StoredRows
 from localoffer.imports.writer.undo_log import parse_values
 from localoffer.listings.provenance import TIMES_CHECKED
-from localoffer.models import Schedule
+from localoffer.models import Schedule, SourceRecord
 from localoffer.models.services.time_checks import NO_CHECK, get_quotes, remove_words, serialize_session
 from localoffer.schedules.details import DETAIL_FIELDS
 from signpost.dates import format_hours
@@ -72,6 +74,21 @@ class TimeAnswers:
             if index not in matched and answer not in matched.values():
                 matched[index] = answer
         return matched
+
+
+def is_answered(listing: Listing, source: str) -> bool:
+    """Return whether an editor has already answered every question about an incoming listing's times."""
+    record = SourceRecord.objects.of(source).filter(source_id=listing.source_id).first()
+    if record is None:
+        return False
+    sessions = Schedule.objects.filter(Q(service=record.service_id) | Q(service_at_location__service=record.service_id))
+    answers = sessions.filter(time_check__isnull=False, is_unsure=False)
+    for schedule in listing.get_all_parts("schedules"):
+        if not schedule.get("is_unsure") or _was_declined(schedule):
+            continue
+        if not any(_is_same(answer.question, schedule["time_check"]) for answer in answers):
+            return False
+    return True
 
 
 def _restore_questions(incoming: list[Values], answered: list[Values]) -> list[Values]:

@@ -358,3 +358,31 @@ def test_earlier_answer_about_a_note_is_not_replaced_by_an_offer(editor, monkeyp
 
     assert stored() == expected
     assert count_unsure_listings() == 0
+
+
+@pytest.mark.parametrize(
+    ("words", "missing"),
+    [
+        ("Fri 7-9", []),
+        ("Alternate Saturdays 10am-12pm", ["the date of the first session"]),
+        ("Saturday mornings", ["a start time"]),
+        ("Monthly, Sat 10-12", ["the days or a date"]),
+    ],
+)
+def test_only_what_can_be_saved_is_called_a_best_guess(editor, words, missing):
+    import_csv(f'Name,When\nYouth club,"{words}"\n')
+
+    page = editor.get(START, follow=True)
+
+    assert page.context["question"].missing_details == missing
+    is_accepted = answer(editor).status_code == 302
+    assert is_accepted == ("Best guess" in page.text) == (not missing)
+
+
+def test_second_import_does_not_warn_about_an_answered_question(editor):
+    assert "Check times" in import_csv("Name,When\nOtters,Fri 7-9\n").trouble
+    assert "Check times" in import_csv("Name,When\nOtters,Fri 7-9\n").trouble
+    answer(editor)
+
+    assert "Check times" not in import_csv("Name,When\nOtters,Fri 7-9\n").trouble
+    assert "Check times" in import_csv("Name,When\nOtters,Sat 7-9\n").trouble

@@ -64,7 +64,7 @@ def test_an_end_that_a_spreadsheet_may_have_padded_is_only_a_guess(written, gues
 @pytest.mark.parametrize(
     ("name", "written", "expected"),
     [
-        ("Youth club", "7|9", "19:00 21:00"),
+        ("Youth club", "7|9", "? 19:00 21:00"),
         ("Youth club", "9|11", "09:00 11:00"),
         ("Youth club", "07:00|10:00", "? 19:00 22:00"),
         ("Night line", "9|5", "09:00 17:00"),

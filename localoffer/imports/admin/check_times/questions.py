@@ -1,5 +1,6 @@
 """One question in Check times, with its guess or its answer."""
 
+from collections.abc import Iterator
 from copy import copy
 from functools import cached_property
 
@@ -50,6 +51,12 @@ class Question:
             return []
         guesses = [field_values(session) for session in self.suggest_sessions()]
         return find_unused_restrictions([self.stored["words"], *get_quotes(self.stored)], guesses)
+
+    @cached_property
+    def missing_details(self) -> list[str]:
+        """The details that the source does not give, and without which the guess has no dates."""
+        missing = [detail for session in self.suggest_sessions() for detail in _find_missing_details(session)]
+        return list(dict.fromkeys(missing))
 
     @property
     def is_from_earlier_release(self) -> bool:
@@ -131,3 +138,13 @@ class Question:
     def _reading(self) -> Reading:
         words = self.stored["words"].replace(CHECK_DATES, "")
         return read_when(describe_pattern(self.build_undated()), words)
+
+
+def _find_missing_details(session: Schedule) -> Iterator[str]:
+    has_first_day = session.dtstart or session.valid_from
+    if not (has_first_day or session.byday or session.bymonthday):
+        yield "the days or a date"
+    if not has_first_day and session.interval > 1:
+        yield "the date of the first session"
+    if not session.opens_at:
+        yield "a start time"

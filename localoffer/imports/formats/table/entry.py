@@ -9,7 +9,7 @@ from uuid import UUID
 
 from localoffer.imports.formats.table.columns import CODES, SKIP
 from localoffer.imports.formats.table.day_columns import find_day, read_day_cell
-from localoffer.imports.formats.warnings import warn
+from localoffer.imports.formats.warnings import ask, warn
 from localoffer.imports.term_mapping import key
 from localoffer.imports.values.access import Statement, parse_access, parse_column
 from localoffer.imports.values.booking import parse_booking
@@ -175,6 +175,9 @@ class Entry:
 
     def warn(self, label: str, reason: str) -> None:
         warn(label, reason, row=f"row {self.row}")
+
+    def ask(self, label: str, reason: str) -> None:
+        ask(label, reason, row=f"row {self.row}")
 
 
 def _is_physical_access(heading: str, cell: str) -> bool:

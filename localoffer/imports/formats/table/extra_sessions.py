@@ -35,7 +35,7 @@ def split_extra_sessions(entry: Entry, own: list[Session]) -> tuple[list[Session
             continue
         for words in _split_note(note):
             if guesses := _read_extra(words, own):
-                entry.warn("Times", "a note mentions another session, which is offered in Check times")
+                entry.ask("Times", "a note mentions another session, which is offered in Check times")
                 offers.append(offer_session(words, guesses))
                 rest[heading] = rest[heading].replace(words, "")
     return offers, replace(entry, rest=rest)

@@ -40,7 +40,7 @@ def read_schedules(entry: Entry) -> list[Session]:
         schedules = [{"description": words, SOURCE_WORDS: words}]
     else:
         reason = ". ".join(reading.doubts)
-        entry.warn("Times", f"“{words[:60]}” is shown as written until you answer it in Check times. {reason}")
+        entry.ask("Times", f"“{words[:60]}” is shown as written until you answer it in Check times. {reason}")
         schedules = [unsure_session(words, reading.sessions, f"{reason}.") | _get_period(reading)]
     offers, entry = split_extra_sessions(entry, reading.sessions)
     add_row_context(entry, schedules)
