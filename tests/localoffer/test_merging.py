@@ -1,6 +1,7 @@
 """Merging two listings, what imports do afterwards, and undoing a merge."""
 
 from datetime import date
+from io import BytesIO
 from typing import Any
 from uuid import uuid4
 
@@ -15,6 +16,7 @@ from localoffer.imports.actions.run import import_services
 from localoffer.imports.actions.undo import undo as undo_import
 from localoffer.imports.diff import Difference
 from localoffer.imports.edits.spreadsheet import apply_rows
+from localoffer.imports.formats import csv_table
 from localoffer.imports.sources import rows
 from localoffer.listings.actions.suspend import suspend
 from localoffer.merging.actions import merge, undo
@@ -42,6 +44,7 @@ from localoffer.schedules.timetable import get_timetable
 from localoffer.topics.selectors import get_key_services
 from tests.accounts import signed_in
 from tests.errors import raises_code
+from tests.localoffer.imports.support import get_listing, import_csv
 from tests.localoffer.support.content import add_guide
 from tests.localoffer.support.council import page, text
 from tests.localoffer.support.feeds import a_service, at_a_place, write_feed
@@ -314,3 +317,17 @@ def test_an_imported_listings_form_starts_with_its_name(editor, kept) -> None:
     form = page(editor, reverse("service:edit", args=[kept.pk]))
 
     assert text(form.select_one("[data-listing-form]")).startswith("Essentials Name")
+
+
+def test_changed_row_of_a_merged_duplicate_is_reported(user) -> None:
+    first = "ID,Name,Times\n1,Quince Club,Monday 4-5pm\n2,Quince Youth Club,Tuesday 6-7pm\n"
+    second = first.replace("Tuesday", "Wednesday")
+    import_csv(first)
+    merge(duplicate=get_listing("Quince Youth Club"), kept=get_listing("Quince Club"), by=user)
+
+    assert import_csv(first).trouble == ""
+    assert (
+        "Quince Youth Club: this row has changed since it was merged into “Quince Club”" in import_csv(second).trouble
+    )
+    table = csv_table.rows(BytesIO(second.encode()), source="table", columns={})
+    assert import_services(table, source="table").held_back == 1

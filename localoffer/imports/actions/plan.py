@@ -229,6 +229,8 @@ class _PlanBuilder:
         for parsed in reader.batches():
             batch = Batch(self._match_categories(parsed), self.source, self.terms, suggester=self.suggester, lock=False)
             batch.compare()
+            for line in batch.merged_changes:
+                self.warnings.add(line)
             if self.hides_at_once:
                 hide_before_review(batch)
             values = {listing.source_id: value for value, listing in parsed}

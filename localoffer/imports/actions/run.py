@@ -46,7 +46,7 @@ class ImportCounts:
     refused: int = 0
     # The named contacts of all the source's listings that are hidden for lack of consent.
     hidden_contacts: int = field(default=0, compare=False)
-    # Listings with a change that was not applied, because of a local edit or confirmation.
+    # Listings with a change that was not applied, because of a local edit, confirmation or merge.
     held_back: int = field(default=0, compare=False)
 
     def __str__(self) -> str:
@@ -184,6 +184,9 @@ class _ImportRun:
             if not self.dry_run:
                 record_changes(batch.touched)
         self._report_hidden_sessions(batch)
+        for line in batch.merged_changes:
+            self.outcome.held_back += 1
+            self.log_warning(line)
         self.outcome.added += batch.count(ADDED)
         self.outcome.changed += batch.count(CHANGED)
         self.outcome.unchanged += batch.count(UNCHANGED)

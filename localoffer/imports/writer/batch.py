@@ -14,7 +14,13 @@ from localoffer.imports.types import HIDDEN_ADDRESSES, Listing
 from localoffer.imports.writer.bulk_history import create_with_history, update_with_history
 from localoffer.imports.writer.change_set import ChangeSet
 from localoffer.imports.writer.comparison import Comparison
-from localoffer.imports.writer.merged import HIDDEN_DIFFERENCE, hide_merged_details, hides_more
+from localoffer.imports.writer.merged import (
+    HIDDEN_DIFFERENCE,
+    describe_change,
+    has_changed,
+    hide_merged_details,
+    hides_more,
+)
 from localoffer.imports.writer.privacy import hide_confidential_addresses
 from localoffer.imports.writer.results import UNCHANGED, ComparisonResult, ReviewChoices
 from localoffer.imports.writer.stored_rows import StoredRows
@@ -64,6 +70,8 @@ class Batch:
         self.touched: set[UUID] = set()
         # Merged duplicates of which the source has just hidden something.
         self.merged_to_hide: list[ComparisonResult] = []
+        # A warning for each merged duplicate whose row has changed.
+        self.merged_changes: list[str] = []
 
     def count(self, outcome: str) -> int:
         return sum(result.outcome == outcome for result in self.results)
@@ -88,6 +96,8 @@ class Batch:
                     if hides_more(listing, record):
                         result.differences.append(HIDDEN_DIFFERENCE)
                         self.merged_to_hide.append(result)
+                    if has_changed(listing, record):
+                        self.merged_changes.append(describe_change(listing, record))
                     continue
                 if listing.school:
                     # An extract with fewer columns does not withdraw the other values.

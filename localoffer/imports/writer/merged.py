@@ -1,4 +1,6 @@
-"""Handle source records whose listing was merged into another. Only what the source hides has any effect."""
+"""Handle source records whose listing was merged into another. What the source hides is hidden, and other changes
+are only reported.
+"""
 
 from typing import Any
 from uuid import UUID
@@ -18,6 +20,24 @@ HIDDEN_SINCE_MERGE = "hidden_since_merge"
 HIDDEN_DIFFERENCE = Difference(
     HIDDEN_SINCE_MERGE, "Merged listing", "", "The source now hides this listing, its address or a contact"
 )
+# These change without changing what families are told.
+_UNPUBLISHED = {"extra", "source_modified_at", "checked_on", "checked_by", "checked_role", "assured_date"}
+
+
+def has_changed(listing: Listing, record: SourceRecord) -> bool:
+    """Return whether a row that its source still publishes differs from the one that was merged."""
+    if listing.values.get("status") == Status.INACTIVE:
+        return False
+    digests = listing.field_digests()
+    return any(digests[name] != record.said.get(name) for name in digests.keys() - _UNPUBLISHED)
+
+
+def describe_change(listing: Listing, record: SourceRecord) -> str:
+    """Return the warning about a changed row."""
+    return (
+        f"warning {listing.name}: this row has changed since it was merged into “{record.service.merged_into}”. "
+        "Edit that listing, and remove the row from the source or undo the merge"
+    )
 
 
 def hides_more(listing: Listing, record: SourceRecord) -> bool:
