@@ -18,6 +18,8 @@ HIDDEN_ADDRESSES = "hidden_addresses"
 VISIBLE_TO = "visible_to"
 # Where a table's row holds its old web addresses. Open Referral UK has no such field.
 OLD_URLS_KEY = "old web addresses"
+# Where a table's row says that its type is Place to go.
+PLACE_KEY = "is a place to go"
 # Reused, because an import hashes every field of every listing.
 _JSON = json.JSONEncoder(sort_keys=True, default=str, ensure_ascii=False)
 

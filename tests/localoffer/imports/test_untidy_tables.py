@@ -201,3 +201,14 @@ def test_online_is_not_a_venue():
     assert set(Schedule.objects.filter(is_online=True).values_list("byday", flat=True)) == {"MO", "WE"}
     assert get_listing("Both").schedules.get().is_online
     assert is_empty(import_csv(table))
+
+
+def test_place_to_go_is_a_type(db):
+    plan = import_csv("Name,Type\nMill Meadow,place to go\n")
+
+    assert get_listing("Mill Meadow").type_code == "place"
+    assert plan.trouble == ""
+
+    import_csv("Name,Type\nMill Meadow,Event\n")
+
+    assert get_listing("Mill Meadow").type_code == "event"

@@ -8,7 +8,7 @@ from localoffer.imports.formats.base import derive_uuid, drop_empty, join_lines
 from localoffer.imports.formats.oruk.places import PlacesMapper
 from localoffer.imports.formats.row import InvalidRowError, Row
 from localoffer.imports.term_mapping import Terms, vocabularies_for
-from localoffer.imports.types import OLD_URLS_KEY, Listing, OrganisationRow, Values
+from localoffer.imports.types import OLD_URLS_KEY, PLACE_KEY, Listing, OrganisationRow, Values
 from localoffer.imports.values.waits import combine_wait
 from localoffer.lib.old_urls import parse_old_url
 from localoffer.lib.tokens import opaque_id
@@ -87,6 +87,7 @@ class _Mapper(PlacesMapper):
         values = self.plain_values(send) | {
             "name": name,
             "old_urls": list(filter(parse_old_url, row.texts(OLD_URLS_KEY))),
+            "is_place_to_go": row.boolean(PLACE_KEY),
             "assured_date": row.day("assured_date"),
             "assurer_email": row.email("assurer_email"),
             "source_modified_at": row.moment("last_modified"),

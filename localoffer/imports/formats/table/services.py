@@ -20,12 +20,13 @@ from localoffer.imports.formats.table.status import select_by_status
 from localoffer.imports.formats.table.venues import Address
 from localoffer.imports.formats.unsure import is_offer
 from localoffer.imports.term_mapping import key
-from localoffer.imports.types import OLD_URLS_KEY
+from localoffer.imports.types import OLD_URLS_KEY, PLACE_KEY
 from localoffer.imports.values.access import Statement
 from localoffer.imports.values.charges import CHARGES_APPLY
 from localoffer.lib.values.prices import parse_price
 from localoffer.listing_fields import nest_by_api_path
-from localoffer.models import Booking
+from localoffer.models import Booking, Kind
+from localoffer.models.services.choices import PLACE_TO_GO, TYPE_CHOICES
 from localoffer.schedules.session_notes import build_age_values
 from localoffer.taxonomy.sorts import is_place_category
 
@@ -106,7 +107,10 @@ def _build_service(entries: list[Entry], source: str, status: str) -> TableRow:
     for organisation in _distinct(entries, "organisation")[:1]:
         organisation_id = uuid5(NAMESPACE_URL, f"{source}/organisation/{key(organisation)}")
         service["organization"] = {"id": str(organisation_id), "name": organisation}
-    place_types = filter(is_place_category, _distinct(entries, "kind"))
+    kinds = _distinct(entries, "kind")
+    if kinds and _is_place_to_go(kinds[0]):
+        service[PLACE_KEY] = True
+    place_types = filterfalse(_is_place_to_go, filter(is_place_category, kinds))
     if terms := [*_split_list(entries, "terms"), *place_types]:
         service["attributes"] = [{"taxonomy_term": {"name": term}} for term in terms]
     if languages := _split_list(entries, "languages"):
@@ -115,6 +119,10 @@ def _build_service(entries: list[Entry], source: str, status: str) -> TableRow:
         service |= entry.rest
     service |= _join_notes(entries)
     return service
+
+
+def _is_place_to_go(kind: str) -> bool:
+    return key(kind) == key(PLACE_TO_GO)
 
 
 def _join_notes(entries: list[Entry]) -> dict[str, str]:
@@ -154,12 +162,15 @@ def _read_plain(entries: list[Entry], code: str) -> Any:
     if code == "booking" and _does_booking_vary(entries):
         return None
     text = _single(entries, code, field.label)
+    if code == "kind" and text and _is_place_to_go(text):
+        return Kind.ACTIVITY.value
     if code == "kind" and text and is_place_category(text):
         return None  # a type such as "Days out" is read as a category
     try:
         return text and cells.parse_value(text, field)
     except (KeyError, ValueError, ValidationError):
-        advice = f". Use one of: {', '.join(field.choices.values())}" if field.type == "choice" else ""
+        choices = dict(TYPE_CHOICES) if code == "kind" else field.choices
+        advice = f". Use one of: {', '.join(choices.values())}" if field.type == "choice" else ""
         entries[0].warn(field.label, f"“{str(text)[:40]}” could not be read, so it is not published{advice}")
         return None
 
