@@ -93,11 +93,7 @@ class Batch:
                 listing.id = record.service_id
                 result.previous_digests = record.said
                 if record.merged_into:
-                    if hides_more(listing, record):
-                        result.differences.append(HIDDEN_DIFFERENCE)
-                        self.merged_to_hide.append(result)
-                    if has_changed(listing, record):
-                        self.merged_changes.append(describe_change(listing, record))
+                    self._compare_merged(result, record)
                     continue
                 if listing.school:
                     # An extract with fewer columns does not withdraw the other values.
@@ -119,6 +115,13 @@ class Batch:
                 comparison.compare(result)
             comparison.compare_shared()
         self.changed = changed
+
+    def _compare_merged(self, result: ComparisonResult, record: SourceRecord) -> None:
+        if hides_more(result.listing, record):
+            result.differences.append(HIDDEN_DIFFERENCE)
+            self.merged_to_hide.append(result)
+        if has_changed(result.listing, record):
+            self.merged_changes.append(describe_change(result.listing, record))
 
     def _add_suggestions(self, result: ComparisonResult) -> None:
         listing = result.listing
