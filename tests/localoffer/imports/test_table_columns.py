@@ -23,7 +23,7 @@ def test_type_column_sets_the_listing_type(load):
 
     kinds = Service.objects.published().order_by("name").values_list("kind", flat=True)
     assert list(kinds) == ["activity", "support_group", "service", "service"]
-    assert "Use one of: Activity, Service" in warning
+    assert "Use one of: Activity, Place to go, Service" in warning
 
 
 def test_closed_or_unknown_status_is_not_published(load):
