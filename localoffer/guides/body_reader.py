@@ -11,7 +11,7 @@ from wagtail.documents.blocks import DocumentChooserBlock
 from wagtail.images.blocks import ImageChooserBlock
 
 from localoffer.guides.files import UnreadableFileError, import_document, import_image
-from localoffer.imports.formats.row import InvalidRowError
+from localoffer.imports.exceptions import InvalidRowError
 from localoffer.lib.markdown_blocks import MarkdownConverter, RawBlock
 from localoffer.lib.safe_markdown import to_html, validate_markdown
 from localoffer.lib.text import strip_control_characters

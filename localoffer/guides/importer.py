@@ -17,8 +17,9 @@ from localoffer.exceptions import ActionError
 from localoffer.guides.body_reader import BodyReader
 from localoffer.guides.files import fingerprint
 from localoffer.imports.actions.run import ImportCounts
-from localoffer.imports.formats.row import InvalidRowError, collapse_whitespace
+from localoffer.imports.exceptions import InvalidRowError
 from localoffer.imports.term_mapping import Terms, vocabularies_for
+from localoffer.imports.values.text import collapse_whitespace
 from localoffer.lib.guide_body.body_writer import write_body
 from localoffer.lib.safe_markdown import validate_markdown
 from localoffer.lib.text import strip_control_characters

@@ -2,9 +2,19 @@
 
 from dataclasses import dataclass
 
+from localoffer.exceptions import ActionError
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import format_size
+
+
+class InvalidRowError(ActionError):
+    """A row cannot be imported because of `field`."""
+
+    def __init__(self, field: str, reason: str, code: str = "invalid") -> None:
+        super().__init__(f"{field}: {reason}", code)
+        self.field = field
+        self.reason = reason
 
 
 @dataclass(frozen=True, slots=True)

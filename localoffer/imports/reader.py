@@ -5,16 +5,18 @@ from dataclasses import dataclass
 from itertools import count
 from typing import Any
 
-from localoffer.imports.exceptions import BrokenRow, HiddenRow, SourceWarning
+from localoffer.imports.exceptions import BrokenRow, HiddenRow, InvalidRowError, SourceWarning
 from localoffer.imports.formats import oruk_v1, outpost
 from localoffer.imports.formats.oruk import service as oruk_service
-from localoffer.imports.formats.row import InvalidRowError, collapse_whitespace, sanitize_json
+from localoffer.imports.formats.oruk.records import SOURCE_ID_KEY
+from localoffer.imports.formats.sanitize import sanitize_json
 from localoffer.imports.formats.stated_dates import apply_stated_dates
 from localoffer.imports.formats.table.services import TableRow
 from localoffer.imports.formats.warnings import ImportWarnings
 from localoffer.imports.schools import mapper as school_mapper
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing
+from localoffer.imports.values.text import collapse_whitespace
 from localoffer.imports.writer.time_answers import is_answered
 from localoffer.models.imports import SCHOOLS_SOURCE
 from signpost.transactions import batched
@@ -34,7 +36,7 @@ def parse_listing(value: dict[str, Any], *, terms: Terms, source: str) -> Listin
     else:
         value = oruk_v1.upgrade_service(value) if oruk_v1.is_version_1(value) else value
         listing = oruk_service.listing(value, terms=terms, source=source)
-    is_signpost_export = "send" in value and "id at the source" not in value
+    is_signpost_export = "send" in value and SOURCE_ID_KEY not in value
     apply_stated_dates(listing, is_trusted=is_signpost_export)
     return without_shared_emails(listing)
 
@@ -142,7 +144,7 @@ def _duplicate_row_error(value: Any, parsed: Listing) -> InvalidRowError:
 def _row_label(value: Any, number: int) -> str:
     """Return the row's ID for error messages if it is usable, otherwise its row number."""
     # For a CSV row, use the ID from the file rather than the generated UUID.
-    key = value.get("id at the source", value.get("id")) if isinstance(value, dict) else None
+    key = value.get(SOURCE_ID_KEY, value.get("id")) if isinstance(value, dict) else None
     if isinstance(value, BrokenRow):
         key = value.source_id
     if isinstance(key, str) and 0 < len(key) <= 64 and key.isprintable() and ":" not in key and key == key.strip():

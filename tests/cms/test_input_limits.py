@@ -21,7 +21,7 @@ from governance.ui.fields import build_file_field
 from governance.ui.import_view import UploadForm
 from localoffer.guides import importer
 from localoffer.imports import sources
-from localoffer.imports.formats.row import InvalidRowError
+from localoffer.imports.exceptions import InvalidRowError
 from localoffer.imports.forms import NewImportForm
 from localoffer.imports.term_mapping import InvalidMappingError, load_mapping
 from localoffer.lib import safe_http, safe_markdown

@@ -14,11 +14,12 @@ from django.utils import timezone
 from localoffer.exceptions import ActionError
 from localoffer.imports.actions.consent import record_consent
 from localoffer.imports.edits import spreadsheet
-from localoffer.imports.formats.row import InvalidRowError, collapse_whitespace
+from localoffer.imports.exceptions import InvalidRowError
 from localoffer.imports.preview.categories import save_mappings
 from localoffer.imports.reader import parse_listing
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing
+from localoffer.imports.values.text import collapse_whitespace
 from localoffer.imports.writer.batch import LISTINGS_PER_TRANSACTION, Batch
 from localoffer.imports.writer.privacy import (
     ADDRESS_HIDDEN_MESSAGE,

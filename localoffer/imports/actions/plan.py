@@ -17,9 +17,9 @@ from localoffer.imports.actions.hide import hide_before_review
 from localoffer.imports.diff import format_value
 from localoffer.imports.duplicates import DuplicateFinder, is_near_certain
 from localoffer.imports.edits.spreadsheet import read_spreadsheet
+from localoffer.imports.exceptions import InvalidRowError
 from localoffer.imports.feeds.client import FeedClient
 from localoffer.imports.formats.csv_table import UnmappedColumnsError
-from localoffer.imports.formats.row import InvalidRowError, collapse_whitespace
 from localoffer.imports.formats.warnings import WarningLog
 from localoffer.imports.preview.categories import CategoryCollector
 from localoffer.imports.preview.facts import FactFinder
@@ -28,6 +28,7 @@ from localoffer.imports.reader import BATCH_SIZE, ListingReader, ParsedRow, pars
 from localoffer.imports.sources import download_csv, rows
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing
+from localoffer.imports.values.text import collapse_whitespace
 from localoffer.imports.writer.batch import Batch
 from localoffer.imports.writer.results import ComparisonResult
 from localoffer.models import Choice, ImportPlan, Outcome, PlanRow, PlanState, Rhythm, RowKind, Source, SourceRecord

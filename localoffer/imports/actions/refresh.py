@@ -3,7 +3,7 @@
 from contextlib import suppress
 
 from localoffer.imports.actions.plan import set_facts
-from localoffer.imports.formats.row import InvalidRowError
+from localoffer.imports.exceptions import InvalidRowError
 from localoffer.imports.preview.categories import load_answered_terms
 from localoffer.imports.preview.facts import FactFinder
 from localoffer.imports.reader import BATCH_SIZE, parse_listing

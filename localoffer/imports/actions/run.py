@@ -14,12 +14,13 @@ from django.utils import timezone
 from localoffer.imports.actions.consent import contacts_without_consent
 from localoffer.imports.actions.plan import build_error_row, build_gone_row, build_plan_row
 from localoffer.imports.duplicates import DuplicateFinder
-from localoffer.imports.formats.row import InvalidRowError, collapse_whitespace
+from localoffer.imports.exceptions import InvalidRowError
 from localoffer.imports.formats.warnings import WarningLog
 from localoffer.imports.preview.outlook import is_hidden_by_type
 from localoffer.imports.reader import BATCH_SIZE, ListingReader
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing
+from localoffer.imports.values.text import collapse_whitespace
 from localoffer.imports.writer.batch import LISTINGS_PER_TRANSACTION, Batch
 from localoffer.imports.writer.results import ADDED, CHANGED, UNCHANGED
 from localoffer.imports.writer.undo_log import Changed

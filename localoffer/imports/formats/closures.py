@@ -4,8 +4,8 @@ from dataclasses import dataclass
 from datetime import date, time, timedelta
 from uuid import UUID, uuid5
 
+from localoffer.imports.formats.oruk.records import Holiday
 from localoffer.imports.formats.recurrence import as_text, days_between, describe_hours, describe_period
-from localoffer.imports.formats.row import Row
 from localoffer.imports.types import Values
 from localoffer.models import Season
 
@@ -34,16 +34,14 @@ class Closure:
         return f"{state} {describe_period(self.first, self.last) or 'on some holidays'}."
 
 
-def read_closure(row: Row) -> Closure | None:
+def read_closure(holiday: Holiday) -> Closure | None:
     """Return the closure or change of hours in a holiday schedule, or None if it has neither."""
-    closed = row.boolean("closed")
-    opens = row.clock("opens_at") or row.clock("open_at")
-    closes = row.clock("closes_at")
-    first = row.day("start_date")
-    last = row.day("end_date")
-    if closed or (closed is None and not opens and (first or last)):
+    opens = holiday.prefer("opens_at", "open_at")
+    first = holiday.start_date
+    last = holiday.end_date
+    if holiday.closed or (holiday.closed is None and not opens and (first or last)):
         return Closure(first, last)
-    return Closure(first, last, opens, closes) if opens else None
+    return Closure(first, last, opens, holiday.closes_at) if opens else None
 
 
 def apply_closure(closure: Closure, schedules: list[Values]) -> bool:

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from localoffer.imports.formats.row import as_number
+from pydantic import FiniteFloat, TypeAdapter, ValidationError
 
 # Fields that exist only in version 1.
 OWN_FIELDS = frozenset(
@@ -16,6 +16,7 @@ PLACE = {
     "holidayScheduleCollection": "holiday_schedules",
 }
 LOCATION = {"physical_addresses": "addresses", "accessibility_for_disabilities": "accessibility"}
+_NUMBER = TypeAdapter(FiniteFloat)
 
 
 def is_version_1(value: dict[str, Any]) -> bool:
@@ -74,7 +75,7 @@ def _eligibility(service: dict[str, Any]) -> None:
     entries = service["eligibilitys"]
     merged: dict[str, Any] = {}
     for name, widest in (("minimum_age", min), ("maximum_age", max)):
-        ages = [age for entry in entries if (age := as_number(entry.get(name))) is not None]
+        ages = [age for entry in entries if (age := _read_age(entry.get(name))) is not None]
         if ages and len(ages) == len(entries):
             merged[name] = widest(ages)
     descriptions = [entry["eligibility"] for entry in entries if isinstance(entry.get("eligibility"), str)]
@@ -84,6 +85,13 @@ def _eligibility(service: dict[str, Any]) -> None:
         del service["eligibilitys"]
     for name, value in merged.items():
         service.setdefault(name, value)
+
+
+def _read_age(value: Any) -> float | None:
+    try:
+        return None if isinstance(value, bool) else _NUMBER.validate_python(value)
+    except ValidationError:
+        return None
 
 
 def _attribute(value: dict[str, Any]) -> dict[str, Any]:

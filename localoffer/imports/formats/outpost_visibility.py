@@ -3,8 +3,11 @@
 import re
 from contextlib import suppress
 from datetime import date, datetime
+from typing import Annotated, Any
 
-from localoffer.imports.formats.row import Row
+from pydantic import Field, ValidateAs
+
+from localoffer.imports.formats.record import Record, Unusable
 from localoffer.models import Status
 from search.lib import dates
 from signpost.dates import format_date
@@ -21,28 +24,42 @@ VISIBILITY_FIELDS = frozenset({"approved", "visible", "visible_from", "visible_t
 NOT_PUBLIC = "so the listing is not public"
 
 
-def _read_text(row: Row, key: str) -> str:
-    value = row.raw(key)
-    return "" if value is None else str(value).strip()
+def _as_text(value: Any) -> str:
+    return str(value).strip()
 
 
-def read_flag(row: Row, key: str, *, unreadable: bool | None = None, effect: str = "") -> bool | None:
-    """Return a boolean in any usual spelling, or None if blank. For anything else, warn and return `unreadable`."""
-    text = _read_text(row, key).casefold()
-    if text in TRUE or text in FALSE:
-        return text in TRUE
-    if not text:
-        return None
-    row.keep(key, f"is not true or false, {effect or 'so it was not used'}")
-    return unreadable
+def flag(unreadable: bool | None, effect: str) -> ValidateAs:
+    """Read a boolean in any usual spelling, or None if blank. Anything else is reported, and read as `unreadable`."""
+
+    def read(value: Any) -> bool | Unusable | None:
+        text = _as_text(value).casefold()
+        if text in TRUE or text in FALSE:
+            return text in TRUE
+        return Unusable(unreadable, f"is not true or false, {effect}") if text else None
+
+    return ValidateAs(Any, read)
 
 
-def read_date(row: Row, key: str) -> date | None:
+# A value of any type, as text.
+Words = Annotated[str, ValidateAs(Any, _as_text), Field(default="")]
+
+
+class Visibility(Record):
+    """The fields of a service that decide whether it is public."""
+
+    status: Words
+    temporarily_closed: Annotated[bool | None, flag(True, "so the listing is shown as temporarily closed")] = None
+    approved: Annotated[bool | None, flag(False, NOT_PUBLIC)] = None
+    visible: Annotated[bool | None, flag(False, NOT_PUBLIC)] = None
+    visible_from: Words
+    visible_to: Words
+
+
+def read_date(text: str) -> date | None:
     """Return a date, or None if blank. Raises ValueError.
 
     Outpost sends local midnight in UTC, which in summer is 23:00 on the day before.
     """
-    text = _read_text(row, key)
     if not text:
         return None
     with suppress(ValueError, OverflowError):
@@ -51,32 +68,32 @@ def read_date(row: Row, key: str) -> date | None:
     return parse_uk_date(text)
 
 
-def read_visibility(row: Row) -> tuple[Status, date | None]:
+def read_visibility(row: Visibility) -> tuple[Status, date | None]:
     """Return the service's status today and, if it is public, the last day on which it may be."""
     status = _read_status(row)
-    if read_flag(row, "temporarily_closed", unreadable=True, effect="so the listing is shown as temporarily closed"):
+    if row.temporarily_closed:
         status = Status.TEMPORARILY_CLOSED if status == Status.ACTIVE else status
-    flags = [read_flag(row, key, unreadable=False, effect=NOT_PUBLIC) for key in ("approved", "visible")]
-    markers = {_read_text(row, key).casefold() for key in DELETION_MARKERS} - FALSE - {"", "null"}
+    flags = [row.approved, row.visible]
+    markers = {_as_text(row.sent[key]).casefold() for key in filter(row.has, DELETION_MARKERS)} - FALSE - {"", "null"}
     is_open, last_day = _read_window(row)
     if status == Status.INACTIVE or False in flags or markers or not is_open:
         return Status.INACTIVE, None
     return status, last_day
 
 
-def _read_status(row: Row) -> Status:
-    text = " ".join(re.split(r"[\s_-]+", _read_text(row, "status").casefold())) or "active"
+def _read_status(row: Visibility) -> Status:
+    text = " ".join(re.split(r"[\s_-]+", row.status.casefold())) or "active"
     if text not in STATUSES:
         row.keep("status", f"is not an Outpost status, {NOT_PUBLIC}")
     return STATUSES.get(text, Status.INACTIVE)
 
 
-def _read_window(row: Row) -> tuple[bool, date | None]:
+def _read_window(row: Visibility) -> tuple[bool, date | None]:
     """Return whether today is in the visibility window, and its last day. As in Outpost, both ends are included."""
     window = []
-    for key in ("visible_from", "visible_to"):
+    for key, text in row.pick("visible_from", "visible_to").items():
         try:
-            window.append(read_date(row, key))
+            window.append(read_date(text))
         except ValueError:
             row.keep(key, f"is not a date, {NOT_PUBLIC}")
     if len(window) < 2:

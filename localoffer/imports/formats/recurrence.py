@@ -7,11 +7,13 @@ import re
 from datetime import date, time, timedelta
 from itertools import islice
 from types import SimpleNamespace
-from typing import cast
+from typing import Annotated, Any, cast
 
 from django.template.defaultfilters import pluralize
+from pydantic import BeforeValidator
 
-from localoffer.imports.formats.row import Row
+from localoffer.imports.formats.field_types import Count, Day, Digits, Interval, Text, line
+from localoffer.imports.formats.record import Record
 from localoffer.imports.formats.unsure import mark_unsure
 from localoffer.imports.formats.warnings import ask
 from localoffer.imports.types import Values
@@ -38,18 +40,42 @@ BYMONTHDAY = re.compile(r"[+-]?(?:0?[1-9]|[12]\d|3[01])")
 LONGEST_SERIES = timedelta(days=30 * 365)
 
 
-def read_rule(row: Row, schedule: Values) -> Values:
-    """Return `schedule` with the recurrence rule in `row`. Warns if its dates cannot be calculated."""
-    count = row.whole_number("count", 0, 1_000_000)
-    until = row.day("until")
-    week_start = (row.text("wkst") or "MO").upper()[:2]
-    others = {name: text for name in OTHER_PARTS if (text := _read_list(row, name))}
+def _join_list(value: Any) -> Any:
+    """Publishers also send a rule's part as a list, and 0 for "none"."""
+    if isinstance(value, list) and all(isinstance(item, str | int) for item in value):
+        value = ",".join(map(str, value))
+    return "" if str(value).strip() == "0" else value
+
+
+_RulePart = Annotated[Digits, BeforeValidator(_join_list), line(100)]
+
+
+class Rule(Record):
+    freq: Text
+    interval: Interval
+    count: Count
+    until: Day
+    wkst: Text
+    byday: _RulePart
+    bymonthday: _RulePart
+    bymonth: _RulePart
+    byweekno: _RulePart
+    byyearday: _RulePart
+    bysetpos: _RulePart
+
+
+def apply_rule(rule: Rule, schedule: Values) -> Values:
+    """Return `schedule` with a recurrence rule. Warns if its dates cannot be calculated."""
+    count = rule.count
+    until = rule.until
+    week_start = (rule.wkst or "MO").upper()[:2]
+    others = {name: text for name, text in rule.pick(*OTHER_PARTS).items() if text}
     is_one_off = _is_one_off(schedule)
     stated = schedule | {
-        "freq": (row.text("freq") or "").upper(),
-        "interval": row.whole_number("interval", 0, 1000) or 1,
-        "byday": _read_list(row, "byday"),
-        "bymonthday": _read_list(row, "bymonthday"),
+        "freq": rule.freq.upper(),
+        "interval": rule.interval or 1,
+        "byday": rule.byday,
+        "bymonthday": rule.bymonthday,
         "valid_to": min(filter(None, (schedule["valid_to"], until)), default=None),
     }
     if is_one_off:
@@ -58,13 +84,13 @@ def read_rule(row: Row, schedule: Values) -> Values:
     if converted and (count or until):
         converted = _end_series(converted, count)
     if converted is None:
-        ask(row.at("freq"), "the repeat rule cannot be turned into dates, so it is shown as text")
+        ask(rule.at("freq"), "the repeat rule cannot be turned into dates, so it is shown as text")
         undated = as_text(stated, others=others, count=count)
         words = undated["description"].removeprefix(stated["description"]).strip()
         hours = {name: stated[name] for name in ("opens_at", "closes_at")}
         return mark_unsure(undated, words, [hours], "Its repeat rule cannot be turned into dates.")
     if converted["interval"] > 1 and converted["freq"] and not _first_day(converted):
-        ask(row.at("interval"), "there is no start date to count from, so no dates are shown")
+        ask(rule.at("interval"), "there is no start date to count from, so no dates are shown")
         # The pattern is right as far as it goes, so it stays in the API.
         words = as_text(converted | {"description": ""})["description"]
         time_check = build_time_check(words, [], "It does not say which weeks.")
@@ -103,16 +129,6 @@ def describe_period(first: date | None, last: date | None) -> str:
     if first and first == last:
         return f"on {format_date(first)}"
     return " ".join(f"{word} {format_date(day)}" for word, day in (("from", first), ("until", last)) if day)
-
-
-def _read_list(row: Row, key: str) -> str:
-    """Return a rule part as comma-separated text. Publishers also send a list, and 0 for "none"."""
-    value = row.value.get(key)
-    if isinstance(value, list) and all(isinstance(item, str | int) for item in value):
-        row.raw(key)
-        row = Row({key: ",".join(map(str, value))}, row.path)
-    text = row.text(key, 100) or ""
-    return "" if text == "0" else text
 
 
 def _convert_pattern(stated: Values, others: dict[str, str], week_start: str) -> Values | None:

@@ -7,7 +7,7 @@ Any format or source can call these functions while it yields or maps a row:
     report_stored("Notes")  # a column or field that only editors see; named once for each import
     ignore("Completed by")  # one that is not stored at all
 
-`Row` calls them itself: `Row.keep()` warns, and `Row.extra()` names the unread fields. The lines appear in the
+A `Record` calls them itself, for its unusable values and its undeclared fields. The lines appear in the
 command's output and in the admin report. They do not reject the row or change the exit code. Outside an import,
 the functions do nothing. To check them in a test, use `with ImportWarnings() as warnings:`.
 """

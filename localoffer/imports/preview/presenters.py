@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from localoffer.imports.formats.row import InvalidRowError
+from localoffer.imports.exceptions import InvalidRowError
 from localoffer.imports.preview.facts import Facts
 from localoffer.imports.reader import parse_listing
 from localoffer.imports.summary import summarize_listing

@@ -15,7 +15,7 @@ from zipfile import BadZipFile, ZipFile
 
 from tqdm import tqdm
 
-from localoffer.imports.formats.row import sanitize_json
+from localoffer.imports.formats.sanitize import sanitize_json
 from localoffer.imports.schools import columns
 from localoffer.imports.schools.columns import Establishment
 from localoffer.models import SchoolImport

@@ -1,10 +1,15 @@
 """Map a GIAS establishment to a listing. A missing column gives no value, so the stored one is kept."""
 
 import re
+from typing import Annotated
 from uuid import UUID, uuid5
 
+from pydantic import Field
+
+from localoffer.imports.exceptions import InvalidRowError
 from localoffer.imports.formats.base import derive_uuid
-from localoffer.imports.formats.row import InvalidRowError, Row
+from localoffer.imports.formats.field_types import Line, PhoneNumber, Text, Url, line
+from localoffer.imports.formats.record import Record
 from localoffer.imports.schools import columns
 from localoffer.imports.schools.columns import Establishment
 from localoffer.imports.types import Listing, PlaceRow, Values
@@ -38,10 +43,23 @@ SECTION_41 = {"approved": True, "notapproved": False}
 NO_AGE_LIMIT = 99
 
 
+class _School(Record):
+    """The columns that are published as text. Codes and counts are read from `sent`."""
+
+    name: Annotated[Line, Field(alias="EstablishmentName")]
+    website: Annotated[Url, Field(alias="SchoolWebsite")]
+    phone: Annotated[PhoneNumber, Field(alias="TelephoneNum")]
+    street: Annotated[Line, Field(alias="Street")]
+    locality: Annotated[Line, Field(alias="Locality")]
+    address_3: Annotated[Line, Field(alias="Address3")]
+    town: Annotated[Line, Field(alias="Town")]
+    postcode: Annotated[Text, line(20), Field(alias="Postcode")]
+
+
 def listing(value: Establishment) -> Listing:
     """Map a row whose "id" is the URN that the school was first imported with. Raises InvalidRowError."""
-    row = Row(value)
-    name = row.text("EstablishmentName", 255)
+    row = _School.read(value)
+    name = row.name
     if not name:
         raise InvalidRowError("EstablishmentName", "is missing or too long", code="required")
     if columns.get_status(value) is None:
@@ -58,26 +76,25 @@ def listing(value: Establishment) -> Listing:
     if "Town" in value and ages:
         values["description"] = _describe(row, facts)
     if "SchoolWebsite" in value:
-        values["url"] = row.url("SchoolWebsite") or ""
+        values["url"] = row.website
     if "TelephoneNum" in value:
-        number = row.phone("TelephoneNum") or ""
-        number = format_national(number) if is_national(number) else number
+        number = format_national(row.phone) if is_national(row.phone) else row.phone
         result.parts["phones"] = [{"oruk_id": uuid5(key, "phone"), "number": number}] if number else []
-    if "Postcode" in row or "Easting" in row:
+    if row.has("Postcode") or row.has("Easting"):
         result.places = [_read_venue(row, key, name)]
     return result
 
 
-def _read_number(row: Row, column: str) -> int | None:
-    text = row.raw(column) or ""
+def _read_number(row: _School, column: str) -> int | None:
+    text = row.sent.get(column) or ""
     number = columns.parse_number(text)
     if number is None and heading_key(text) not in BLANK:
         row.keep(column, "is not a whole number")
     return number
 
 
-def _read_ages(row: Row) -> Values:
-    if "StatutoryLowAge" not in row.value or "StatutoryHighAge" not in row.value:
+def _read_ages(row: _School) -> Values:
+    if "StatutoryLowAge" not in row.sent or "StatutoryHighAge" not in row.sent:
         return {}
     low = _read_number(row, "StatutoryLowAge")
     high = _read_number(row, "StatutoryHighAge")
@@ -88,44 +105,44 @@ def _read_ages(row: Row) -> Values:
     return {"minimum_age": low, "maximum_age": high}
 
 
-def _read_facts(row: Row, ages: Values) -> Values:
-    urn = columns.parse_number(row.raw("URN"))
-    code = columns.get_type_code(row.value)
+def _read_facts(row: _School, ages: Values) -> Values:
+    urn = columns.parse_number(row.sent.get("URN"))
+    code = columns.get_type_code(row.sent)
     if not urn:
         raise InvalidRowError("URN", "is not a number", code="wrong_type")
     if code not in columns.SCHOOL_TYPES:
         raise InvalidRowError("TypeOfEstablishment", "is not a known type", code="unknown_type")
     facts: Values = {
         "urn": urn,
-        "authority": row.raw("LA (code)"),
+        "authority": row.sent.get("LA (code)"),
         "type": columns.SCHOOL_TYPES[code].value,
         "establishment_type": columns.TYPE_NAMES[code],
         "is_independent": code in columns.INDEPENDENT_TYPES,
     }
     if number := _read_number(row, "EstablishmentNumber"):
         facts["establishment_number"] = str(number)[-4:]
-    if phase := PHASES.get(heading_key(row.raw("PhaseOfEducation") or "")) or _infer_phase(**ages):
+    if phase := PHASES.get(heading_key(row.sent.get("PhaseOfEducation") or "")) or _infer_phase(**ages):
         facts["phase"] = phase.value
-    if "SEN1" in row.value:
+    if "SEN1" in row.sent:
         facts["needs"] = _read_needs(row)
-    if "Section41Approved" in row.value:
+    if "Section41Approved" in row.sent:
         facts["is_section_41_approved"] = _read_section_41(row)
     is_specialist = facts["type"] in (SchoolType.SPECIAL, SchoolType.ALTERNATIVE_PROVISION)
     return facts | _read_places(row, is_specialist=is_specialist or code == columns.SPECIALIST_COLLEGE)
 
 
-def _read_section_41(row: Row) -> bool | None:
-    stated = heading_key(row.raw("Section41Approved") or "")
+def _read_section_41(row: _School) -> bool | None:
+    stated = heading_key(row.sent.get("Section41Approved") or "")
     if stated not in SECTION_41 and stated not in BLANK:
         row.keep("Section41Approved", "is not “Approved” or “Not approved”")
     return SECTION_41.get(stated)
 
 
-def _read_places(row: Row, *, is_specialist: bool) -> Values:
-    facts = _read_base(row) if "TypeOfResourcedProvision" in row.value else {}
-    if "SchoolCapacity" in row.value:
+def _read_places(row: _School, *, is_specialist: bool) -> Values:
+    facts = _read_base(row) if "TypeOfResourcedProvision" in row.sent else {}
+    if "SchoolCapacity" in row.sent:
         facts["capacity"] = _read_number(row, "SchoolCapacity") or _read_number(row, "PlacesPRU") or None
-    if "NumberOfPupils" in row.value:
+    if "NumberOfPupils" in row.sent:
         facts["pupils"] = _read_number(row, "NumberOfPupils")
     if is_specialist:
         # Any unit is part of the school, so its places are not added.
@@ -146,10 +163,10 @@ def _infer_phase(minimum_age: int | None = None, maximum_age: int | None = None)
     return SchoolPhase.SECONDARY if minimum_age >= 10 else SchoolPhase.ALL_THROUGH
 
 
-def _read_needs(row: Row) -> list[str]:
+def _read_needs(row: _School) -> list[str]:
     found = set()
     for column in columns.NEEDS:
-        text = row.raw(column) or ""
+        text = row.sent.get(column) or ""
         if code := NEED_CODES.get(re.split(r"\W", text)[0].upper()):
             found.add(code)
         elif heading_key(text) not in BLANK:
@@ -157,8 +174,8 @@ def _read_needs(row: Row) -> list[str]:
     return [code for code in SchoolNeed.values if code in found]
 
 
-def _read_base(row: Row) -> Values:
-    stated = heading_key(row.raw("TypeOfResourcedProvision"))
+def _read_base(row: _School) -> Values:
+    stated = heading_key(row.sent.get("TypeOfResourcedProvision"))
     if stated not in BASES:
         if stated not in BLANK:
             row.keep("TypeOfResourcedProvision", "is not a known type of base")
@@ -168,18 +185,18 @@ def _read_base(row: Row) -> Values:
     if base == SchoolBase.BOTH and _repeats_one_base(row):
         row.warn(
             "SenUnitCapacity",
-            f"{row.raw('EstablishmentName')} has the same figures for its resourced provision and its SEN unit, "
+            f"{row.sent.get('EstablishmentName')} has the same figures for its resourced provision and its SEN unit, "
             "so they are counted once. Check with the school",
         )
         base = SchoolBase.SEN_UNIT
-    if "ResourcedProvisionCapacity" in row.value:
+    if "ResourcedProvisionCapacity" in row.sent:
         facts["specialist_places"] = _count_in_base(row, base, "Capacity") or None
-    if "ResourcedProvisionOnRoll" in row.value:
+    if "ResourcedProvisionOnRoll" in row.sent:
         facts["specialist_pupils"] = _count_in_base(row, base, "OnRoll")
     return facts
 
 
-def _repeats_one_base(row: Row) -> bool:
+def _repeats_one_base(row: _School) -> bool:
     """Return whether the school seems to have entered one base under both headings."""
     capacity = _read_number(row, "SenUnitCapacity")
     on_roll = _read_number(row, "SenUnitOnRoll")
@@ -190,7 +207,7 @@ def _repeats_one_base(row: Row) -> bool:
     )
 
 
-def _count_in_base(row: Row, base: SchoolBase, measure: str) -> int | None:
+def _count_in_base(row: _School, base: SchoolBase, measure: str) -> int | None:
     """Add the figures of two bases. A single base's figure counts once, whichever columns it is in."""
     provision = _read_number(row, f"ResourcedProvision{measure}")
     unit = _read_number(row, f"SenUnit{measure}")
@@ -201,30 +218,30 @@ def _count_in_base(row: Row, base: SchoolBase, measure: str) -> int | None:
     return (unit or provision) if base == SchoolBase.SEN_UNIT else (provision or unit)
 
 
-def _describe(row: Row, facts: Values) -> str:
+def _describe(row: _School, facts: Values) -> str:
     """Return a sentence such as "Primary school in Coventry." Bases and needs change too often to include."""
     noun = str(SchoolType(facts["type"]).label)
     if facts["type"] == SchoolType.MAINSTREAM and facts.get("phase") not in (None, SchoolPhase.POST_16):
         noun = f"{SchoolPhase(facts['phase']).label} school"
-    elif columns.get_type_code(row.value) == columns.SPECIALIST_COLLEGE:
+    elif columns.get_type_code(row.sent) == columns.SPECIALIST_COLLEGE:
         noun = "Specialist college"
     words = [f"Independent {noun.lower()}" if facts["is_independent"] else noun]
-    if (gender := (row.raw("Gender") or "").lower()) in ("boys", "girls"):
+    if (gender := (row.sent.get("Gender") or "").lower()) in ("boys", "girls"):
         words.append(f"for {gender}")
-    if town := row.text("Town", 255):
-        words.append(f"in {town}")
+    if row.town:
+        words.append(f"in {row.town}")
     return f"{' '.join(words)}."
 
 
-def _read_venue(row: Row, key: UUID, name: str) -> PlaceRow:
+def _read_venue(row: _School, key: UUID, name: str) -> PlaceRow:
     location: Values = {"name": name}
-    if "Street" in row.value:
-        lines = (row.text(column, 255) for column in ("Street", "Locality", "Address3"))
+    if "Street" in row.sent:
+        lines = (row.street, row.locality, row.address_3)
         location["address_1"] = ", ".join(filter(None, lines))[:255]
-    if "Town" in row.value:
-        location["city"] = row.text("Town", 255) or ""
-    if "Postcode" in row.value:
-        location["postal_code"] = format_postcode(row.text("Postcode", 20) or "")
+    if "Town" in row.sent:
+        location["city"] = row.town
+    if "Postcode" in row.sent:
+        location["postal_code"] = format_postcode(row.postcode)
     # Without a grid reference the postcode is used, because earlier coordinates may be those of a former site.
     location["latitude"] = location["longitude"] = None
     east = _read_number(row, "Easting")

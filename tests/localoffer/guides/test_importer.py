@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from wagtail.models import Revision
 
 from localoffer.guides.importer import import_guides, parse_guide
-from localoffer.imports.formats.row import InvalidRowError
+from localoffer.imports.exceptions import InvalidRowError
 from localoffer.imports.term_mapping import Terms
 from localoffer.lib.safe_markdown import validate_markdown
 from localoffer.models import GuidePage, Term, TermMapping

@@ -10,7 +10,8 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from localoffer.imports.actions.run import import_services
-from localoffer.imports.formats.row import InvalidRowError, sanitize_json
+from localoffer.imports.exceptions import InvalidRowError
+from localoffer.imports.formats.sanitize import sanitize_json
 from localoffer.imports.term_mapping import Terms
 from localoffer.models import Organization, Service
 from tests.localoffer.imports.support import import_csv

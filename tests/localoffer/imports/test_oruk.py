@@ -8,7 +8,8 @@ import pytest
 from django.utils.html import strip_tags
 
 from localoffer.imports.actions.run import import_services
-from localoffer.imports.formats.row import Row, strip_markup
+from localoffer.imports.formats.oruk.records import Holiday
+from localoffer.imports.values.text import strip_markup
 from localoffer.models import Location, Organization, Schedule, Service, SourceRecord
 from localoffer.schedules.occurrences import SchoolCalendar, occurrences
 from tests.localoffer.support.feeds import a_service, run, write_feed
@@ -146,7 +147,7 @@ def test_numbers_sent_as_text():
 
 @pytest.mark.parametrize(("sent", "expected"), [("True", True), ("false", False), (1, True), ("0", False), ("", None)])
 def test_booleans_sent_as_text(sent, expected):
-    assert Row({"closed": sent}).boolean("closed") is expected
+    assert Holiday.read({"closed": sent}).closed is expected
 
 
 def test_version_1_ages_sent_as_text(tmp_path):

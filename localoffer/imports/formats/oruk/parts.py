@@ -4,133 +4,103 @@ from collections.abc import Iterable
 from uuid import UUID, uuid5
 
 from localoffer.imports.formats.base import Mapper
-from localoffer.imports.formats.recurrence import read_rule
-from localoffer.imports.formats.row import InvalidRowError, Row
+from localoffer.imports.formats.oruk import records
+from localoffer.imports.formats.recurrence import apply_rule
 from localoffer.imports.formats.stated_dates import OTHER_CELLS
 from localoffer.imports.formats.unsure import SOURCE_WORDS, mark_offer, mark_unsure
 from localoffer.imports.formats.warnings import ImportWarnings
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Values
 from localoffer.lib.contacts import is_personal_name
-from localoffer.lib.values.ages import MAX_AGE
-from localoffer.models import Payer, Season
+from localoffer.models import Season
 from localoffer.oruk.send_text import (
     describe_schedule,
     strip_generated_text,
 )
 from localoffer.schedules.session_notes import extract_details, read_cost
-from localoffer.schedules.yearly_limits import MONTHS, YearlyLimits
+from localoffer.schedules.yearly_limits import YearlyLimits
 from signpost.phones.recogniser import normalize_numbers
-
-# Where a table's session holds its own ages and cost. Open Referral UK has no such fields.
-DETAILS_KEY = "session details"
-_PARENT_IDS = ("service_id", "service_at_location_id", "location_id", "organization_id", "contact_id", "phone_id")
 
 
 class PartsMapper(Mapper):
-    def part_id(self, row: Row) -> UUID:
+    def part_id(self, part: records.Part) -> UUID:
         """Return the ID of a child row. One that is not a UUID may be unique only within its list."""
-        key = row.identifier("id")
-        if isinstance(key, UUID):
-            return key
-        return uuid5(self.id, f"{row.path.rpartition('[')[0]}/{key}" if key else row.path)
+        if isinstance(part.id, UUID):
+            return part.id
+        return uuid5(self.id, f"{part.path.rpartition('[')[0]}/{part.id}" if part.id else part.path)
 
-    def parts(self, row: Row) -> dict[str, list[Values]]:
+    def part(self, part: records.Part, *names: str) -> Values:
+        """Return a child row's ID and the fields that need no mapping, and store its unpublished fields."""
+        self.store_extra(part)
+        return {"oruk_id": self.part_id(part)} | part.pick(*names)
+
+    def parts(self, owner: records.WithSchedules) -> dict[str, list[Values]]:
         """Map the schedules, costs, contacts and phones of a service or service_at_location."""
         parts: dict[str, list[Values]] = {}
-        if "schedules" in row.value:
-            parts["schedules"] = [self.schedule(item) for item in row.objects("schedules")]
-        if "cost_options" in row.value:
-            parts["cost_options"] = [self.cost(item) for item in row.objects("cost_options")]
-        return parts | self.contact_parts(row)
+        if "schedules" in owner.sent:
+            parts["schedules"] = [self.schedule(schedule) for schedule in owner.schedules]
+        if "cost_options" in owner.sent:
+            parts["cost_options"] = [self.cost(cost) for cost in owner.cost_options]
+        return parts | self.contact_parts(owner)
 
-    def contact_parts(self, row: Row) -> dict[str, list[Values]]:
+    def contact_parts(self, owner: records.WithContacts) -> dict[str, list[Values]]:
         """Map the contacts and phones of a service, service_at_location or location."""
         parts: dict[str, list[Values]] = {}
-        phones = [phone for phone in (self.phone(item) for item in row.objects("phones")) if phone]
+        phones = self.phones(owner.phones)
         own = {number for phone in phones for number in normalize_numbers(phone["number"])}
-        contacts: list[Values] = []
-        if "contacts" in row.value:
-            for item in row.objects("contacts"):
-                contacts += self.contact(item, phones, own)
-            parts["contacts"] = contacts
-        if "phones" in row.value or phones:
+        if "contacts" in owner.sent:
+            parts["contacts"] = [row for contact in owner.contacts for row in self.contact(contact, phones, own)]
+        if "phones" in owner.sent or phones:
             parts["phones"] = phones
         return parts
 
-    def schedule(self, row: Row) -> Values:
-        send = row.group("send")
-        season = send.choice("season", Season) or Season.ALL_YEAR.value
-        cancelled = send.days("except")
-        limits = YearlyLimits(_read_months(send), bool(send.boolean("skips_bank_holidays")))
+    def schedule(self, schedule: records.Schedule) -> Values:
+        send = schedule.send
+        season = send.season or Season.ALL_YEAR.value
+        limits = YearlyLimits(send.months, bool(send.skips_bank_holidays))
         values: Values = {
-            "oruk_id": self.part_id(row),
-            "valid_from": row.day("valid_from"),
-            "valid_to": row.day("valid_to"),
-            "dtstart": row.day("dtstart"),
-            "opens_at": row.clock("opens_at"),
-            "closes_at": row.clock("closes_at"),
+            "oruk_id": self.part_id(schedule),
+            **schedule.pick("valid_from", "valid_to", "dtstart", "opens_at", "closes_at"),
             "season": season,
-            "except_dates": cancelled,
+            "except_dates": send.cancelled,
             **limits._asdict(),
-            "description": row.text("description") or "",
-            "schedule_link": row.url("schedule_link") or "",
-            "attending_type": row.text("attending_type", 255) or "",
-            "notes": strip_generated_text(row.text("notes") or "", describe_schedule(season, cancelled, limits)),
+            **schedule.pick("description", "schedule_link", "attending_type"),
+            "notes": strip_generated_text(schedule.notes, describe_schedule(season, send.cancelled, limits)),
         }
-        values = read_rule(row, values)
-        if check := row.object("time_check"):
+        values = apply_rule(schedule, values)
+        if check := schedule.time_check:
+            schedule.leave(SOURCE_WORDS)
             with ImportWarnings():  # discarded, because the reason covers them
-                guesses = [self.schedule(guess) for guess in check.objects("guesses")]
-            values = mark_unsure(values, check.text("words") or "", guesses, check.text("reason") or "")
-            if check.boolean("is_extra"):
+                guesses = [self.schedule(guess) for guess in check.guesses]
+            values = mark_unsure(values, check.words, guesses, check.reason)
+            if check.is_extra:
                 values = mark_offer(values)
-        elif words := row.text(SOURCE_WORDS):
-            values["time_check"] = {"words": words}
-        if cells := row.objects(OTHER_CELLS):
-            values[OTHER_CELLS] = {cell.text("heading") or "": cell.text("text") or "" for cell in cells}
-        self.store_extra(send)
-        values = _add_details(row, values)
-        self.store_child_extra(row)
-        return values
+        elif schedule.source_words:
+            values["time_check"] = {"words": schedule.source_words}
+        if schedule.other_cells:
+            values[OTHER_CELLS] = {cell.heading: cell.text for cell in schedule.other_cells}
+        self.store_extra(send, schedule)
+        return _add_details(schedule, values)
 
-    def cost(self, row: Row) -> Values:
-        send = row.group("send")
-        currency = row.text("currency", 10)
-        if currency and currency.upper() != "GBP":
-            row.keep("currency")
-        values = {
-            "oruk_id": self.part_id(row),
-            "option": row.text("option", 255) or "",
-            "amount": row.pounds("amount"),
-            "amount_description": row.text("amount_description", 255) or "",
-            "payer": send.choice("for", Payer) or "",
-            "valid_from": row.day("valid_from"),
-            "valid_to": row.day("valid_to"),
-        }
-        self.store_extra(send)
-        self.store_child_extra(row)
-        return values
+    def cost(self, cost: records.Cost) -> Values:
+        if cost.currency.upper() not in ("", "GBP"):
+            cost.keep("currency")
+        self.store_extra(cost.send)
+        values = self.part(cost, "option", "amount", "amount_description", "valid_from", "valid_to")
+        return values | {"payer": cost.send.payer}
 
-    def contact(self, row: Row, phones: list[Values], listing_numbers: set[str]) -> list[Values]:
+    def contact(self, contact: records.Contact, phones: list[Values], listing_numbers: set[str]) -> list[Values]:
         """Map one contact.
 
         A named person and their numbers stay private until their consent is recorded. Numbers in `listing_numbers`, which the
         listing also gives, are not treated as personal. A team contact keeps its first number if that is a plain
         voice line, and its other numbers are appended to `phones`.
         """
-        own = [phone for phone in (self.phone(item) for item in row.objects("phones")) if phone]
-        title = row.text("title", 255) or row.text("department", 255) or ""
-        name = row.text("name", 255) or ""
-        values = {
-            "oruk_id": self.part_id(row),
-            "name": name,
-            "title": title,
-            "email": row.email("email") or "",
-            "phone": "",
-        }
-        stated = row.phone("phone") or ""
-        self.store_child_extra(row)
+        own = self.phones(contact.phones)
+        title = contact.prefer("title", "department")
+        name = contact.name
+        stated = contact.phone
+        values = self.part(contact, "name", "email") | {"title": title, "phone": ""}
         if not is_personal_name(name):
             first = own.pop(0) if own and not own[0]["extension"] and own[0]["type"] in ("", "voice") else None
             phones += [phone | {"description": phone["description"] or title or name} for phone in own]
@@ -146,30 +116,16 @@ class PartsMapper(Mapper):
         ]
         return [person | {"phone": _with_extension(personal_phones[0]) if personal_phones else ""}, *more]
 
-    def phone(self, row: Row) -> Values:
-        """Map a phone, or return an empty dict if it has no number."""
-        number = row.phone("number")
-        extension = row.raw("extension")
-        values = {
-            "oruk_id": self.part_id(row),
-            "number": number,
-            "extension": str(extension)[:20] if isinstance(extension, str | int) and extension is not True else "",
-            "type": row.text("type", 30) or "",
-            "description": row.text("description", 255) or "",
-        }
-        self.store_child_extra(row)
-        return values if number else {}
-
-    def store_child_extra(self, row: Row) -> None:
-        for link in _PARENT_IDS:
-            row.raw(link)
-        self.store_extra(row)
+    def phones(self, phones: list[records.Phone]) -> list[Values]:
+        """Map the phones that have a number."""
+        rows = [self.part(phone, "number", "extension", "type", "description") for phone in phones]
+        return [row for row in rows if row["number"]]
 
 
 def map_sessions(sessions: Iterable[Values], listing_id: UUID) -> list[Values]:
     """Map sessions from `read_when()` to the fields of `Schedule`."""
-    mapper = PartsMapper(Row({}), listing_id, Terms())
-    return [mapper.schedule(Row(session)) for session in sessions]
+    mapper = PartsMapper(listing_id, Terms(), source="")
+    return [mapper.schedule(records.Schedule.read(session)) for session in sessions]
 
 
 def _with_extension(phone: Values) -> str:
@@ -178,26 +134,17 @@ def _with_extension(phone: Values) -> str:
     return f"{number} ext. {extension}" if extension else number
 
 
-def _add_details(row: Row, schedule: Values) -> Values:
+def _add_details(record: records.Schedule, schedule: Values) -> Values:
     """Add a session's details from a table's columns, or else from its text."""
     extracted = extract_details(schedule)
-    columns = row.object(DETAILS_KEY)
+    columns = record.details
     if not columns:
         return extracted
     values = extracted | schedule  # the text stays whole, because a column may overrule it
-    if ages := columns.object("ages"):
-        values["minimum_age"] = ages.number("minimum_age", 0, MAX_AGE)
-        values["maximum_age"] = ages.number("maximum_age", 0, MAX_AGE)
-        values["age_description"] = ages.text("age_description") or ""
-    if cost := columns.text("cost"):
+    if columns.ages:
+        values |= columns.ages.pick("minimum_age", "maximum_age", "age_description")
+    if cost := columns.cost:
         values |= read_cost(cost)
-    if columns.raw("is_online") is True:
+    if columns.is_online:
         values["is_online"] = True
     return values
-
-
-def _read_months(send: Row) -> list[int]:
-    months = send.raw("months") or []
-    if not isinstance(months, list) or not all(month in MONTHS for month in months):
-        raise InvalidRowError(send.at("months"), "must be a list of numbers from 1 to 12", code="invalid_choice")
-    return [month for month in MONTHS if month in months]

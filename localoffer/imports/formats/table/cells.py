@@ -4,7 +4,8 @@ import re
 from dataclasses import dataclass
 from typing import Any
 
-from localoffer.imports.formats.row import BOOLEANS
+from pydantic import TypeAdapter
+
 from localoffer.imports.formats.table.columns import PLAIN_FIELDS, SESSION
 from localoffer.imports.formats.table.entry import AGES, PLACE, Entry
 from localoffer.imports.values import age_dates
@@ -19,6 +20,7 @@ from localoffer.models.locations import FULL_POSTCODE, format_postcode, outcode_
 from signpost.phones.recogniser import find_numbers
 from signpost.tables.dates import parse_uk_date
 
+_BOOLEAN = TypeAdapter(bool)
 PLACEHOLDERS = {"", "-", "n/a", "na", "none", "no limit", "any"}
 FIGURE = re.compile(r"[$€(-]*\d[\d\s.,)-]*(?:e[-+]\d+)?|nan|inf", re.IGNORECASE)
 TEXT_ONLY = re.compile(r"^(?:text|sms) only[ :]+(?=[\d+])|(?<=\d)[ (–-]+(?:text|sms) only\)?$", re.IGNORECASE)
@@ -101,7 +103,7 @@ def parse_value(text: str, field: ListingField) -> Any:
     """Convert a cell to the JSON value of a listing field. Raises KeyError, ValueError or ValidationError."""
     match field.type:
         case "boolean":
-            return (BOOLEANS | {"y": True, "n": False})[text.casefold()]
+            return _BOOLEAN.validate_python(text)
         case "choice":
             return {name.casefold(): code for code, label in field.choices.items() for name in (code, label)}[
                 text.casefold()

@@ -9,7 +9,7 @@ from uuid import NAMESPACE_URL, uuid5
 from django.core.exceptions import ValidationError
 
 from localoffer.imports.formats.base import join_lines
-from localoffer.imports.formats.oruk.parts import DETAILS_KEY
+from localoffer.imports.formats.oruk.records import DETAILS_KEY, SOURCE_ID_KEY
 from localoffer.imports.formats.table import cells
 from localoffer.imports.formats.table.access import build_facts, find_own_statements
 from localoffer.imports.formats.table.columns import PLAIN_FIELDS, SESSION
@@ -86,7 +86,7 @@ def _build_service(entries: list[Entry], source: str, status: str) -> TableRow:
     service = TableRow({"id": derive_id(first, source), "name": name, "status": status})
     service.row = first.row
     service.has_key = bool(own_id)
-    service["id at the source"] = own_id
+    service[SOURCE_ID_KEY] = own_id
     service |= nest_by_api_path({field.name: _read_plain(entries, code) for code, field in PLAIN_FIELDS.items()})
     service["fees"] = _read_fees(entries) or None
     service |= cells.read_contacts(entries, url=_single(entries, "url", "Website"))

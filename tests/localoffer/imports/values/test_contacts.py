@@ -1,6 +1,6 @@
 import pytest
 
-from localoffer.imports.formats.row import Row
+from localoffer.imports.formats.oruk.records import Phone
 from localoffer.imports.formats.warnings import ImportWarnings
 from localoffer.imports.values.contacts import Contacts, parse_contacts
 from localoffer.imports.values.phones import correct_phones
@@ -87,5 +87,5 @@ def test_contact_cells(text, expected):
 )
 def test_feeds_leave_out_undiallable_numbers_with_a_warning(text, number, warning_count):
     with ImportWarnings() as warnings:
-        assert Row({"number": text}).phone("number") == number
+        assert Phone.read({"number": text}).number == (number or "")
     assert len(warnings.take("row 1")) == warning_count

@@ -2,7 +2,7 @@
 
 import pytest
 
-from localoffer.imports.formats.row import strip_markup
+from localoffer.imports.values.text import strip_markup
 
 
 @pytest.mark.parametrize(
