@@ -9,6 +9,7 @@ from django.core.validators import FileExtensionValidator
 from localoffer.imports.formats import csv_table
 from localoffer.imports.formats.table.columns import FIELDS, KEEP, SKIP
 from localoffer.imports.formats.table.mapping import find_respondent_columns, guess_mapping
+from localoffer.imports.formats.table.yes_no import find_unanswered, is_yes_or_no
 from localoffer.imports.schools.columns import REQUIRED, find_missing
 from localoffer.models import Source
 from localoffer.models.imports import EDITS_SOURCE, SCHOOLS_SOURCE
@@ -20,6 +21,12 @@ from signpost.tables.reader import open_table
 
 SUGGESTIONS_LABEL = "Suggest missing types, topics, needs, statutory requirements and places to go"
 ALLOWED_EXTENSIONS = (*csv_table.JSON_EXTENSIONS, *csv_table.EXTENSIONS)
+UNANSWERED = "unanswered"
+
+
+def _require_answer(code: str) -> None:
+    if code == UNANSWERED:
+        raise forms.ValidationError("Choose what Yes and No mean in this column.", code="unanswered")
 
 
 def _reject_schools_file(upload: Any) -> None:
@@ -119,10 +126,21 @@ class ColumnsForm(ColumnMappingForm):
     ]
 
     def __init__(self, *args: Any, columns: dict[str, list[str]], remembered: dict[str, str], **kwargs: Any) -> None:
-        super().__init__(*args, columns=columns, guessed=guess_mapping(columns, remembered), **kwargs)
+        guessed = guess_mapping(columns, remembered)
+        super().__init__(*args, columns=columns, guessed=guessed, **kwargs)
+        for heading in find_unanswered(guessed, remembered):
+            if is_yes_or_no(columns[heading]):
+                self._ask_about_yes_and_no(self.fields[self.field_names[heading]])
         for heading in find_respondent_columns(columns):
             field = self.fields[self.field_names[heading]]
             field.help_text = f"This may be about the person who filled in a form, not the service. {field.help_text}"
+
+    def _ask_about_yes_and_no(self, field: Any) -> None:
+        """Leave the field with no default, since storing a column such as “Consent to publish” is not safe."""
+        field.choices = [(UNANSWERED, "Choose what Yes and No mean"), *self.choices]
+        field.initial = UNANSWERED
+        field.help_text = f"Does this column say whether to publish a row? If not, choose Other. {field.help_text}"
+        field.validators.append(_require_answer)
 
     def clean(self) -> dict[str, Any]:
         if "name" not in self.columns().values():

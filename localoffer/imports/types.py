@@ -20,6 +20,8 @@ VISIBLE_TO = "visible_to"
 OLD_URLS_KEY = "old web addresses"
 # Where a table's row says that its type is Place to go.
 PLACE_KEY = "is a place to go"
+# Where a table's row says that an unmapped column may forbid publishing it.
+WITHHELD_KEY = "is withheld"
 # Reused, because an import hashes every field of every listing.
 _JSON = json.JSONEncoder(sort_keys=True, default=str, ensure_ascii=False)
 
@@ -74,6 +76,8 @@ class Listing:
     terms: list[tuple[str, str]] | None = None
     # The last day on which the source allows the listing to be public.
     visible_to: date | None = None
+    # Whether only an editor may publish it. It is not among the digests, so it never changes a listing that is public.
+    is_withheld: bool = False
     hidden_contacts: list[Values] = field(default_factory=list)
     # Fields of `School`, if the listing is from the schools register.
     school: Values | None = None

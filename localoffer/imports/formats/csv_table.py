@@ -12,7 +12,7 @@ from uuid import UUID
 
 from localoffer.imports.exceptions import BrokenRow, SourceWarning
 from localoffer.imports.formats import outpost_csv
-from localoffer.imports.formats.table.columns import CODES, KEEP, KNOWN_HEADINGS, SKIP
+from localoffer.imports.formats.table.columns import CODES, KEEP, KNOWN_HEADINGS, SKIP, VISIBILITY
 from localoffer.imports.formats.table.dates import find_dates, parse_full_dates, put_days_first
 from localoffer.imports.formats.table.earlier_ids import EarlierIds
 from localoffer.imports.formats.table.entry import COLUMN_SUFFIX, Cells, Entry
@@ -25,6 +25,7 @@ from localoffer.imports.formats.table.mapping import (
 from localoffer.imports.formats.table.services import derive_id
 from localoffer.imports.formats.table.venues import Address, choose_venues, set_venue
 from localoffer.imports.formats.table.workbook import EntryReader, build_visible_services
+from localoffer.imports.formats.table.yes_no import UnansweredColumns, find_unanswered
 from localoffer.imports.formats.warnings import ignore, report_stored, warn
 from localoffer.imports.schools.columns import find_missing
 from signpost.inputs.exceptions import UnreadableInputError
@@ -91,12 +92,14 @@ def rows(file: IO[bytes], *, source: str, columns: Mapping[str, str]) -> Iterato
             mapping = None if outpost_csv.is_export(headings) else _choose_mapping(headings, columns)
             units: dict[str, str] = {}
             reader = EntryReader(headings, mapping, table.hidden_columns) if mapping else None
+            unanswered = UnansweredColumns(find_unanswered(mapping or {}, columns), source)
             for cells in _data_rows(table, headings, units, _find_privacy_columns(headings, mapping)):
                 if reader is None:
                     spool.add(cells.row, cells)
                 else:
                     entry = reader.read(cells, units)
                     spool.add(entry.group_key, entry)
+                    unanswered.add(entry)
                     dates.extend(find_dates(entry))
         if not spool.offsets and not broken:
             raise UnreadableInputError("it has headings but no rows", code="no_rows")
@@ -121,7 +124,7 @@ def rows(file: IO[bytes], *, source: str, columns: Mapping[str, str]) -> Iterato
             earlier_ids.restore(entries)
             _share_venues(entries, venues, source)
             reader.add_table_context(entries, full_dates)
-            yield from build_visible_services(entries, source, hidden_lines)
+            yield from unanswered.withhold(build_visible_services(entries, source, hidden_lines), entries)
 
 
 def check_row_count(file: IO[bytes], columns: Iterable[str] = ()) -> None:
@@ -202,7 +205,7 @@ def _choose_mapping(headings: list[str], saved: Mapping[str, str]) -> dict[str, 
 def _find_privacy_columns(headings: list[str], mapping: Mapping[str, str] | None) -> set[str]:
     if mapping is None:
         return set(filter(OUTPOST_PRIVACY_HEADING.search, headings))
-    return {heading for heading, code in mapping.items() if code in ("secret", "status")}
+    return {heading for heading, code in mapping.items() if code in ("secret", *VISIBILITY)}
 
 
 def _data_rows(

@@ -225,7 +225,7 @@ class Batch:
         for service in Service.objects.filter(pk__in=relisted, status=Status.INACTIVE):
             result = relisted[service.pk]
             hidden_reason, status = _get_hiding_details(service)
-            is_listed = result.listing.values.get("status") != Status.INACTIVE
+            is_listed = result.listing.values.get("status") != Status.INACTIVE and not result.listing.is_withheld
             if is_listed and hidden_reason.startswith(IMPORTED + self.source[:60]):
                 record = self.records[result.listing.source_id]
                 result.journal += [

@@ -77,6 +77,7 @@ class Comparison:
         values = {name: listing.values[name] for name in changed if name in listing.values}
         values |= {name: _default(Service, name) for name in dropped if name in _names(Service)}
         values |= self._organisation(listing, changed, dropped)
+        values |= _keep_as_draft(result, service)
         if result.confirmed and _is_before(listing.values.get("checked_on"), service.checked_on):
             # The local confirmation is newer than the source's, or the source has withdrawn its own.
             values = {name: value for name, value in values.items() if name not in CHECKED}
@@ -342,6 +343,12 @@ class Comparison:
                 AccessFact, location, stored_rows.get(key, []), rows, under=under, about=f"{location}: "
             ):
                 self.changes.touched_places.add(key)
+
+
+def _keep_as_draft(result: ComparisonResult, service: Service) -> Values:
+    """Return the status that stops an import from publishing a withheld listing."""
+    is_unpublished = result.is_new or service.status == Status.INACTIVE
+    return {"status": Status.INACTIVE.value} if result.listing.is_withheld and is_unpublished else {}
 
 
 def _describe_local_confirmation(service: Service, digests: dict[str, str]) -> str:

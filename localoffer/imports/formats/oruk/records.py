@@ -35,7 +35,7 @@ from localoffer.imports.formats.record import Record
 from localoffer.imports.formats.recurrence import Rule
 from localoffer.imports.formats.stated_dates import OTHER_CELLS
 from localoffer.imports.formats.unsure import SOURCE_WORDS
-from localoffer.imports.types import OLD_URLS_KEY, PLACE_KEY, Values
+from localoffer.imports.types import OLD_URLS_KEY, PLACE_KEY, WITHHELD_KEY, Values
 from localoffer.listing_fields import API_FIELDS
 from localoffer.models import Answer, CheckedBy, LocationType, Payer, Season
 from localoffer.schedules.yearly_limits import MONTHS
@@ -311,6 +311,7 @@ class Service(WithSchedules):
     send: Group[_Send]
     old_urls: Annotated[Texts, Field(alias=OLD_URLS_KEY)]
     is_place_to_go: Annotated[Boolean, Field(alias=PLACE_KEY)]
+    is_withheld: Annotated[Boolean, Field(alias=WITHHELD_KEY)]
 
 
 def select_answers(items: list[QuestionAndAnswer]) -> list[Values]:

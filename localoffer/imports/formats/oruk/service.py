@@ -57,6 +57,7 @@ class _Mapper(PlacesMapper):
             values=combine_wait(self.values(service)),
             organisation=self.organisation(service),
             organisation_id=self.shared_id(service.organization_id, "organisation"),
+            is_withheld=bool(service.is_withheld),
             categories=self.categories,
         )
         if "attributes" in service.sent:

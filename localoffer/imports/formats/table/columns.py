@@ -23,6 +23,8 @@ FIELDS = (
     Field("id", "Source ID", ("id", "ref", "reference", "service id", "unique id", "urn", "its number or code at the source")),
     Field("name", "Name", ("name", "title", "service name", "service", "activity", "club", "club name", "activity name", "name of service", "group name", "establishment name", "school name", "setting name")),
     Field("status", "Status (open or closed)", ("status", "service status", "listing status", "current status", "active", "is active", "still running", "open closed", "status open closed", "open or closed", "archived", "closed", "is closed", "service closed", "permanently closed", "closed y n", "closed yes no", "inactive", "deleted", "establishment status", "establishment status name")),
+    Field("publish", "Publish only the rows that say Yes"),
+    Field("withhold", "Do not publish the rows that say Yes"),
     *(Field(code, field.label, field.columns) for code, field in PLAIN_FIELDS.items()),
     Field("organisation", "Organisation", ("organisation", "organization", "provider", "organisation name", "run by")),
     Field("url", "Website", ("website", "web site", "url", "web", "web address", "link", "school website")),
@@ -84,6 +86,8 @@ CODES = {field.code for field in FIELDS}
 # Mappings for a column that is stored but not published, and one that is not imported (such as personal data).
 KEEP = ""
 SKIP = "skip"
+# The fields that say whether a row is public.
+VISIBILITY = ("status", "publish", "withhold")
 # The fields that say when a session runs.
 DATES = ("date", "start_date", "end_date")
 SESSION = ("times", "day_hours", "day", *DATES, "opens", "closes", "frequency")

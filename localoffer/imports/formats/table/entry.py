@@ -85,17 +85,23 @@ class Entry:
                 entry.access += parse_column(heading, cell)
             elif code == "day_hours" or (code == "times" and find_day(heading)):
                 entry._add("day_hours", read_day_cell(heading, cell))
-            elif cell and (code == "booking" or (code == "application" and key(heading) == "booking")):
-                entry._read_booking(heading, cell)
-            elif cell and code in ("fees", "is_free"):
-                entry._read_cost(heading, cell, code)
-            elif cell and code == "wait":
-                entry._read_wait(heading, cell, units.get(heading, ""))
-            elif cell and code in CODES:
-                entry._add(code, entry._read_text(heading, cell, code, units.get(heading, "")))
-            elif cell and code != SKIP:
-                entry.rest[heading + COLUMN_SUFFIX] = cell
+            elif code in ("publish", "withhold"):
+                entry._read_permission(cell, code)
+            elif cell:
+                entry._read_filled_cell(heading, cell, code, units.get(heading, ""))
         return entry
+
+    def _read_filled_cell(self, heading: str, cell: str, code: str, unit: str) -> None:
+        if code == "booking" or (code == "application" and key(heading) == "booking"):
+            self._read_booking(heading, cell)
+        elif code in ("fees", "is_free"):
+            self._read_cost(heading, cell, code)
+        elif code == "wait":
+            self._read_wait(heading, cell, unit)
+        elif code in CODES:
+            self._add(code, self._read_text(heading, cell, code, unit))
+        elif code != SKIP:
+            self.rest[heading + COLUMN_SUFFIX] = cell
 
     def _add(self, code: str, text: str) -> None:
         if text:
@@ -113,6 +119,12 @@ class Entry:
         if code == "status" and CLOSED_HEADING.match(heading):
             return self._read_closed(heading, cell)
         return cell
+
+    def _read_permission(self, cell: str, code: str) -> None:
+        """An unclear cell is not permission to publish."""
+        permissions = YES if code == "publish" else NO
+        if cell.casefold() not in permissions:
+            self._add("status", "unpublished")
 
     def _read_booking(self, heading: str, cell: str) -> None:
         """Other text under “Booking” says how to book. Under a question, it would make no sense without the heading."""

@@ -7,7 +7,7 @@ from datetime import date
 from localoffer.imports.exceptions import HiddenRow
 from localoffer.imports.formats.table.access import VenueAccess
 from localoffer.imports.formats.table.cells import repair_cells
-from localoffer.imports.formats.table.columns import CODES, DATES, PLAIN_FIELDS, SKIP
+from localoffer.imports.formats.table.columns import CODES, DATES, PLAIN_FIELDS, SKIP, VISIBILITY
 from localoffer.imports.formats.table.confidential import mark_confidential
 from localoffer.imports.formats.table.entry import PLACE, YES, Cells, Entry
 from localoffer.imports.formats.table.old_urls import OldUrlReader
@@ -18,7 +18,7 @@ from localoffer.imports.values.contacts import PLACEHOLDERS
 from localoffer.models import SourceRecord
 
 # These identify a listing or keep it from being published wrongly, so they count even when hidden.
-ALWAYS_READ = {"id", "name", "secret", "status", *DATES, "frequency"}
+ALWAYS_READ = {"id", "name", "secret", *VISIBILITY, *DATES, "frequency"}
 ADDRESS = {"address", "postcode"}
 PRIVATE_HEADING = re.compile(r"confidential|private|secret|hide|sensitive|not publish", re.IGNORECASE)
 
