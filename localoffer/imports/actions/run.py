@@ -14,12 +14,13 @@ from django.utils import timezone
 from localoffer.imports.actions.consent import contacts_without_consent
 from localoffer.imports.actions.plan import build_error_row, build_gone_row, build_plan_row
 from localoffer.imports.duplicates import DuplicateFinder
-from localoffer.imports.formats.row import InvalidRowError, collapse_whitespace
+from localoffer.imports.exceptions import InvalidRowError
 from localoffer.imports.formats.warnings import WarningLog
 from localoffer.imports.preview.outlook import is_hidden_by_type
 from localoffer.imports.reader import BATCH_SIZE, ListingReader
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing
+from localoffer.imports.values.text import collapse_whitespace
 from localoffer.imports.writer.batch import LISTINGS_PER_TRANSACTION, Batch
 from localoffer.imports.writer.results import ADDED, CHANGED, UNCHANGED
 from localoffer.imports.writer.undo_log import Changed
@@ -46,7 +47,7 @@ class ImportCounts:
     refused: int = 0
     # The named contacts of all the source's listings that are hidden for lack of consent.
     hidden_contacts: int = field(default=0, compare=False)
-    # Listings with a change that was not applied, because of a local edit or confirmation.
+    # Listings with a change that was not applied, because of a local edit, confirmation or merge.
     held_back: int = field(default=0, compare=False)
 
     def __str__(self) -> str:
@@ -184,6 +185,9 @@ class _ImportRun:
             if not self.dry_run:
                 record_changes(batch.touched)
         self._report_hidden_sessions(batch)
+        for line in batch.merged_changes:
+            self.outcome.held_back += 1
+            self.log_warning(line)
         self.outcome.added += batch.count(ADDED)
         self.outcome.changed += batch.count(CHANGED)
         self.outcome.unchanged += batch.count(UNCHANGED)

@@ -14,7 +14,13 @@ from localoffer.imports.types import HIDDEN_ADDRESSES, Listing
 from localoffer.imports.writer.bulk_history import create_with_history, update_with_history
 from localoffer.imports.writer.change_set import ChangeSet
 from localoffer.imports.writer.comparison import Comparison
-from localoffer.imports.writer.merged import HIDDEN_DIFFERENCE, hide_merged_details, hides_more
+from localoffer.imports.writer.merged import (
+    HIDDEN_DIFFERENCE,
+    describe_change,
+    has_changed,
+    hide_merged_details,
+    hides_more,
+)
 from localoffer.imports.writer.privacy import hide_confidential_addresses
 from localoffer.imports.writer.results import UNCHANGED, ComparisonResult, ReviewChoices
 from localoffer.imports.writer.stored_rows import StoredRows
@@ -64,6 +70,8 @@ class Batch:
         self.touched: set[UUID] = set()
         # Merged duplicates of which the source has just hidden something.
         self.merged_to_hide: list[ComparisonResult] = []
+        # A warning for each merged duplicate whose row has changed.
+        self.merged_changes: list[str] = []
 
     def count(self, outcome: str) -> int:
         return sum(result.outcome == outcome for result in self.results)
@@ -85,9 +93,7 @@ class Batch:
                 listing.id = record.service_id
                 result.previous_digests = record.said
                 if record.merged_into:
-                    if hides_more(listing, record):
-                        result.differences.append(HIDDEN_DIFFERENCE)
-                        self.merged_to_hide.append(result)
+                    self._compare_merged(result, record)
                     continue
                 if listing.school:
                     # An extract with fewer columns does not withdraw the other values.
@@ -109,6 +115,13 @@ class Batch:
                 comparison.compare(result)
             comparison.compare_shared()
         self.changed = changed
+
+    def _compare_merged(self, result: ComparisonResult, record: SourceRecord) -> None:
+        if hides_more(result.listing, record):
+            result.differences.append(HIDDEN_DIFFERENCE)
+            self.merged_to_hide.append(result)
+        if has_changed(result.listing, record):
+            self.merged_changes.append(describe_change(result.listing, record))
 
     def _add_suggestions(self, result: ComparisonResult) -> None:
         listing = result.listing
@@ -212,7 +225,7 @@ class Batch:
         for service in Service.objects.filter(pk__in=relisted, status=Status.INACTIVE):
             result = relisted[service.pk]
             hidden_reason, status = _get_hiding_details(service)
-            is_listed = result.listing.values.get("status") != Status.INACTIVE
+            is_listed = result.listing.values.get("status") != Status.INACTIVE and not result.listing.is_withheld
             if is_listed and hidden_reason.startswith(IMPORTED + self.source[:60]):
                 record = self.records[result.listing.source_id]
                 result.journal += [
