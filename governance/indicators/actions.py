@@ -16,7 +16,7 @@ from django.utils import timezone
 from governance.core.ledger import chain
 from governance.core.ledger.actors import Actor
 from governance.exceptions import ActionError, raise_if_errors
-from governance.indicators import forecasts
+from governance.indicators import budgets, forecasts
 from governance.indicators.areas import NO_COUNCIL, Area, get_council, list_codes
 from governance.indicators.defaults import DEFAULT_INDICATORS
 from governance.indicators.imports.dfe import MAX_ERRORS, Extract
@@ -84,7 +84,8 @@ def validate_indicator(*, indicator: Indicator, by: Actor) -> list[str]:
             for name, messages in error.message_dict.items()
             for message in messages
         ]
-    return errors + validate_unit(indicator) + validate_frequency(indicator) + validate_comparison(indicator)
+    errors += validate_unit(indicator) + validate_frequency(indicator)
+    return errors + validate_comparison(indicator)
 
 
 def validate_unit(indicator: Indicator) -> list[str]:
@@ -107,6 +108,12 @@ def validate_frequency(indicator: Indicator) -> list[str]:
     if misfit := _find_misfit(indicator, _list_stored_periods(indicator)):
         message = f"There is already a reading for {misfit.label}. Use a separate indicator for this frequency."
         return [ErrorDetail(message, code="frequency_conflicts_with_readings")]
+    if indicator.pk is None or _is_stored(indicator, "frequency"):
+        return []
+    all_spending = Indicator.objects.filter(compare_with=indicator, is_compared_with_budget=True)
+    if spending := all_spending.exclude(frequency=indicator.frequency).first():
+        message = f"This is the budget for “{spending}”, so they must have the same frequency."
+        return [ErrorDetail(message, code="budget_period_mismatch")]
     return []
 
 
@@ -118,7 +125,27 @@ def validate_comparison(indicator: Indicator) -> list[str]:
         return [ErrorDetail("Choose the budget. Both indicators must be in pounds.", code="invalid_budget")]
     if indicator.is_compared_with_budget and indicator.pk and forecasts.is_budget(indicator):
         return [ErrorDetail("This indicator is a budget, so it cannot also be spending.", code="invalid_budget")]
+    # The scorecard explains a stored link that does not work. It must not block other changes, such as a new owner.
+    is_unchanged = _is_stored(indicator, "compare_with_id", "is_compared_with_budget", "frequency")
+    if other and indicator.is_compared_with_budget and not is_unchanged:
+        return _validate_budget_periods(indicator, other)
     return []
+
+
+def _validate_budget_periods(spending: Indicator, budget: Indicator) -> list[str]:
+    if spending.frequency != budget.frequency:
+        message = budgets.describe_frequencies(spending, budget)
+        if budget.frequency == Indicator.Frequency.YEARLY:
+            message += " Use a yearly indicator for the spending, and enter the year’s total as a “Figure so far”."
+    else:
+        message = budgets.describe_period_kinds(_list_stored_periods(spending), _list_stored_periods(budget))
+    return [ErrorDetail(message, code="budget_period_mismatch")] if message else []
+
+
+def _is_stored(indicator: Indicator, *names: str) -> bool:
+    """Return whether the database already has these fields' values."""
+    values = {name: getattr(indicator, name) for name in names}
+    return Indicator.objects.filter(pk=indicator.pk, **values).exists()
 
 
 def save_indicator(*, indicator: Indicator, by: Actor) -> Indicator:

@@ -1,16 +1,17 @@
 """The scorecard: a row for each indicator, shared by the public page, a board's page and the reports."""
 
 from collections import Counter
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
 
+from django.db.models import Q
 from django.template.defaultfilters import pluralize
 
 from governance.indicators import changes
 from governance.indicators.areas import ENGLAND
-from governance.indicators.budgets import BudgetLine, list_budget_lines
+from governance.indicators.budgets import BudgetLine, BudgetNote, compare_budgets
 from governance.indicators.neighbours import MIN_NEIGHBOURS
 from governance.indicators.selectors import load_series
 from governance.indicators.series import Line, Point, Series, list_footnotes
@@ -62,10 +63,16 @@ class Scorecard:
     # By question, in the order of `Indicator.Question`. No group is empty.
     groups: dict[str, list[Row]]
     budgets: list[BudgetLine]
+    budget_notes: list[BudgetNote]
 
     @property
     def rows(self) -> list[Row]:
         return [row for group in self.groups.values() for row in group]
+
+    @property
+    def budget_sentences(self) -> list[str]:
+        """Each gap, and then the reasons for those that are missing."""
+        return [line.sentence for line in self.budgets] + [note.sentence for note in self.budget_notes]
 
     @property
     def summary(self) -> str:
@@ -136,11 +143,24 @@ class ScorecardBuilder:
         self._board = for_board
         self._approved = approved_years(as_at)
         self._main_plan = current_year(as_at, years=self._approved)
-        self._series = load_series(Indicator.objects.public(), as_at=as_at, published_by=as_at)
-        if for_board:
-            indicators = list_board_indicators([for_board.pk], self._main_plan).for_the_public()
-            self._series = _add_private_figures(self._series, indicators, as_at)
-        self.budgets = list_budget_lines(self._series)
+        self._series = self._load_series(Q(), started_by=as_at)
+        self.budgets, notes = compare_budgets(self._load_budget_series(), as_at)
+        self.budget_notes = [note for note in notes if for_board or not note.is_reminder]
+
+    def _load_series(self, condition: Q, *, started_by: date | None) -> dict[int, Series]:
+        load = partial(load_series, as_at=started_by, published_by=self._as_at)
+        public = load(Indicator.objects.public().filter(condition))
+        if self._board is None:
+            return public
+        indicators = list_board_indicators([self._board.pk], self._main_plan).for_the_public()
+        return _add_private_figures(public, load(indicators.filter(condition), public=False))
+
+    def _load_budget_series(self) -> dict[int, Series]:
+        """Return spending and budgets. Unlike the rows, they include the periods that have not started."""
+        indicators = [series.indicator for series in self._series.values()]
+        spending = [indicator for indicator in indicators if indicator.is_compared_with_budget]
+        ids = [pk for indicator in spending for pk in (indicator.pk, indicator.compare_with_id)]
+        return self._load_series(Q(pk__in=ids), started_by=None) if ids else {}
 
     def build(self, plan: PlanYear | None, reporting_round: ReportingRound | None = None) -> Scorecard:
         plan = plan or self._main_plan
@@ -155,7 +175,8 @@ class ScorecardBuilder:
             targets = in_round
         else:
             targets = self._load_measures(plan, partial(measures.for_plan, plan, self._as_at, approved=self._approved))
-        return Scorecard(self._as_at, plan, _group_rows(self._series, in_round, targets, self._as_at), self.budgets)
+        groups = _group_rows(self._series, in_round, targets, self._as_at)
+        return Scorecard(self._as_at, plan, groups, self.budgets, self.budget_notes)
 
     def _load_measures(self, year: PlanYear, load: Callable[..., measures.ByPriority]) -> dict[int, MeasureProgress]:
         found = _by_indicator(load(public=True))
@@ -165,10 +186,10 @@ class ScorecardBuilder:
         return found
 
 
-def _add_private_figures(public: dict[int, Series], indicators: Iterable[Indicator], as_at: date) -> dict[int, Series]:
+def _add_private_figures(public: dict[int, Series], whole: dict[int, Series]) -> dict[int, Series]:
     """Add the private indicators whole. A public one gains only its private forecasts, so its small counts stay hidden."""
     found = dict(public)
-    for pk, series in load_series(indicators, as_at=as_at, published_by=as_at, public=False).items():
+    for pk, series in whole.items():
         if pk not in public:
             found[pk] = replace(series, comparison=None)  # which may be private to another board
         elif series.council and (private := [point for point in series.council.estimates if point.is_private]):

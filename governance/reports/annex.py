@@ -93,6 +93,7 @@ def _load_private_figures(body: Body, scope: Scope) -> Scorecard | None:
         if private_rows := [row for row in rows if row.is_private]:
             groups[question] = private_rows
     budgets = [line for line in whole.budgets if line.is_private]
-    if not (groups or budgets):
+    notes = [note for note in whole.budget_notes if note.is_private]
+    if not (groups or budgets or notes):
         return None
-    return replace(whole, groups=groups, budgets=budgets)
+    return replace(whole, groups=groups, budgets=budgets, budget_notes=notes)

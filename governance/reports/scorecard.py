@@ -12,9 +12,9 @@ COLUMNS = ("Indicator", "Latest", "Change", "Target", "Similar councils", "Engla
 
 
 def build_section(scorecard: Scorecard, heading: str = "Scorecard") -> Iterator[Part]:
-    if scorecard.groups or scorecard.budgets:
+    if scorecard.groups or scorecard.budget_sentences:
         yield Heading(heading)
-        yield from (Paragraph(line.sentence) for line in scorecard.budgets)
+        yield from map(Paragraph, scorecard.budget_sentences)
         yield Paragraph(describe(scorecard))
         yield from build_tables(scorecard)
 
@@ -30,9 +30,12 @@ def list_row_sources(scorecard: Scorecard) -> Sources:
 
 def list_budget_sources(scorecard: Scorecard) -> Sources:
     lines = scorecard.budgets
-    spending = [line.indicator.pk for line in lines]
+    notes = scorecard.budget_notes
+    spending = [line.indicator.pk for line in lines] + [note.indicator.pk for note in notes]
     budgets = [line.indicator.compare_with_id for line in lines]
-    return list_figure_sources([*spending, *budgets], [line.spending_point for line in lines])
+    points = [point for line in lines for point in (line.spending_point, line.budget_point)]
+    points += [point for note in notes for point in note.points]
+    return list_figure_sources([*spending, *budgets], points)
 
 
 def describe(scorecard: Scorecard) -> str:

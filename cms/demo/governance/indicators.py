@@ -192,17 +192,21 @@ def _load_yearly() -> None:
         compare_with=budget,
         is_compared_with_budget=True,
     )
-    _add_this_year(budget, 72_000_000)
-    _add_this_year(spending, 78_500_000)
+    _add_open_years(budget, 72_000_000, 74_000_000)
+    _add_open_years(spending, 78_500_000, 92_000_000)
 
 
-def _add_this_year(indicator: Indicator, pounds: int) -> None:
-    """Add a figure for the current financial year. The budget is an actual, and the spending a private forecast."""
+def _add_open_years(indicator: Indicator, this_year: int, next_year: int) -> None:
+    """Add this financial year and the next. This year's budget is an actual, and the rest are private forecasts."""
     today = timezone.localdate()
-    [period] = list_periods("financial years", today, today)
-    reading = actions.add_reading(indicator=indicator, area=COVENTRY, period=period, value=Decimal(pounds), by=COMMAND)
-    reading.published_on = period.start
-    reading.save(update_fields=["published_on"])
+    [current] = list_periods("financial years", today, today)
+    figures = ((current, this_year, ""), (current.add_years(1), next_year, Reading.Kind.FORECAST))
+    for period, pounds, kind in figures:
+        reading = actions.add_reading(
+            indicator=indicator, area=COVENTRY, period=period, value=Decimal(pounds), kind=kind, by=COMMAND
+        )
+        reading.published_on = current.start
+        reading.save(update_fields=["published_on"])
 
 
 def _invent(values: list[int], year_type: str, **fields: Any) -> Indicator:

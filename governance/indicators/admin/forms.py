@@ -73,7 +73,7 @@ class IndicatorForm(ActionModelForm):
             "owner": "Asked for the figures in each reporting round of a plan that uses this indicator.",
             "caveats": "Shown to the public, for example a change in how the data is collected.",
             "compare_with": "Shown on the same chart, for example demand beside places. For spending, choose its budget.",
-            "is_compared_with_budget": "The scorecard then shows the gap for each year, and names an overspend.",
+            "is_compared_with_budget": "The scorecard then shows each gap. Both must have the same frequency.",
         }
 
     def configure(self, about: Indicator) -> None:
@@ -100,6 +100,7 @@ class IndicatorForm(ActionModelForm):
             proposed = Indicator(
                 pk=self.about.pk,
                 unit=data["unit"],
+                frequency=data.get("frequency", ""),
                 compare_with=data.get("compare_with"),
                 is_compared_with_budget=data["is_compared_with_budget"],
             )

@@ -4,7 +4,7 @@ from django.template.defaultfilters import pluralize
 from django.urls import reverse
 from django.utils.text import capfirst
 
-from governance.indicators.budgets import BudgetLine
+from governance.indicators.budgets import BudgetLine, BudgetNote
 from governance.lib.action_statuses import STATUSES
 from governance.models import Indicator, SubmittedUpdate
 from governance.overview.brief.lines import Group, Line, Section, describe_days_late
@@ -28,7 +28,7 @@ def build_section(reader: Reader) -> Section:
     actions = latest_progress_in(reader.plans, reader.today)
     groups = [
         _list_actions(reader, actions),
-        _list_budgets(reader, builder.budgets),
+        _list_budgets(reader, builder.budgets, builder.budget_notes),
         _list_targets(reader, scorecards),
         _list_risks(reader),
         _list_waits(),
@@ -78,21 +78,34 @@ def _describe_action(reader: Reader, progress: ActionProgress) -> Line:
     )
 
 
-def _list_budgets(reader: Reader, budgets: list[BudgetLine]) -> Group:
-    """Put overspends first, and then the latest year."""
-    budgets = sorted(budgets, key=lambda budget: (budget.is_overspend, budget.spending_point.period), reverse=True)
-    lines = [
-        Line(
-            what=f"{budget.title}, {budget.period}",
-            url=_get_indicator_url(reader, budget.indicator),
-            detail=f"{budget.spending} against a budget of {budget.budget}",
-            status=f"Forecast: {budget.gap}" if budget.is_forecast else str(capfirst(budget.gap)),
-            is_concern=budget.is_overspend,
-            is_private=budget.is_private,
-        )
-        for budget in budgets
-    ]
-    return Group("Budget", lines, 2, "There is no budget with spending for the same year.")
+def _list_budgets(reader: Reader, budgets: list[BudgetLine], notes: list[BudgetNote]) -> Group:
+    """Put overspends first, latest year first, and then the spending that could not be compared."""
+    budgets = sorted(budgets, key=lambda budget: budget.spending_point.period, reverse=True)
+    lines = [_describe_budget_note(reader, note) for note in notes]
+    lines += [_describe_budget(reader, budget) for budget in budgets]
+    lines.sort(key=lambda line: not line.is_concern)
+    return Group("Budget", lines, 4, "There is no budget with spending to compare.")
+
+
+def _describe_budget(reader: Reader, budget: BudgetLine) -> Line:
+    return Line(
+        what=f"{budget.title}, {budget.period}",
+        url=_get_indicator_url(reader, budget.indicator),
+        detail=f"{budget.spending} against a budget of {budget.budget}",
+        status=f"Forecast: {budget.gap}" if budget.is_forecast else str(capfirst(budget.gap)),
+        is_concern=budget.is_overspend,
+        is_private=budget.is_private,
+    )
+
+
+def _describe_budget_note(reader: Reader, note: BudgetNote) -> Line:
+    return Line(
+        what=note.title,
+        url=_get_indicator_url(reader, note.indicator),
+        detail=note.reason,
+        status="Not compared",
+        is_private=note.is_private,
+    )
 
 
 def _list_targets(reader: Reader, scorecards: list[Scorecard]) -> Group:

@@ -19,8 +19,7 @@ def local(all_series: Sequence[Series]) -> Iterator[GeneratedParagraph]:
 
 
 def budgets(current: Scorecard) -> Iterator[GeneratedParagraph]:
-    if current.budgets:
-        text = "\n".join(line.sentence for line in current.budgets)
+    if text := "\n".join(current.budget_sentences):
         yield GeneratedParagraph(
             "local-budgets", "Budget and spending", text, sources=scorecard.list_budget_sources(current)
         )

@@ -30,7 +30,8 @@ def test_it_holds_what_the_board_must_know_and_every_link_opens(demonstration, e
     assert count("[erased]") == 0
     assert count("Condition set by", "late") == 1
     assert count("£4.2m over budget") == 1
-    assert count("Private", "forecast", "over budget") == 1
+    assert count("Private", "forecast", "£6.5m over budget") == 1
+    assert count("Private", "forecast", "£18m over budget") == 1
     assert count("About 2 years", "Checked") >= 1
     assert count("Score", "of 25") == 4
     urls = {link["href"] for link in page.select(".brief-lines a")}

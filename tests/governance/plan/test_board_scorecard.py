@@ -11,6 +11,7 @@ from django.test import Client
 from django.urls import reverse
 
 from governance.bodies.actions import appointments, registers
+from governance.core.ledger import chain
 from governance.core.permissions import PERMISSION
 from governance.exceptions import ActionError
 from governance.indicators import actions
@@ -126,6 +127,100 @@ def test_spending_so_far_is_not_called_an_underspend(initial_data):
     assert get_scorecard(TODAY).budgets[-1].gap == "£22m short of the full budget"
     with raises_code(ActionError, "period_not_ended"):
         save(initial_data["spending"], 2080, 50_000_000, kind="actual")
+
+
+def list_gaps(board, title):
+    lines = get_scorecard(TODAY, for_board=board).budgets
+    return [(line.period, line.gap, line.is_private) for line in lines if line.title == title]
+
+
+def list_reasons(board=None):
+    return [note.reason for note in get_scorecard(TODAY, for_board=board).budget_notes]
+
+
+def link(spending, budget):
+    spending.compare_with = budget
+    spending.is_compared_with_budget = True
+    actions.save_indicator(indicator=spending, by=BY)
+
+
+def test_the_board_gets_next_years_gap_and_the_public_does_not(cast, initial_data):
+    save(initial_data["budget"], 2081, 74_000_000)
+    assert list_reasons(cast.board) == ["No spending or forecast has been entered for 2081/82."]
+    assert list_reasons() == []
+
+    save(initial_data["spending"], 2081, 92_000_000)
+
+    assert list_gaps(cast.board, "Spending")[-1] == ("2081/82", "£18m over budget", True)
+    assert list_gaps(None, "Spending") == [("2079/80", "£4.2m over budget", False)]
+    assert list_reasons(cast.board) == []
+
+
+def test_a_forecast_without_a_budget_is_explained_only_to_the_board(cast, initial_data):
+    save(initial_data["spending"], 2081, 92_000_000)
+
+    assert list_reasons(cast.board) == ["No budget is available for 2081/82."]
+    assert list_reasons() == []
+
+
+@pytest.mark.parametrize("is_linked_first", [True, False])
+def test_the_order_of_entering_and_linking_does_not_change_the_gap(cast, is_linked_first):
+    budget = add_indicator("Allowance", unit="pounds")
+    spending = add_indicator("Transport", unit="pounds")
+    if is_linked_first:
+        link(spending, budget)
+    for year, allowed, spent in ((2079, 9_000_000, 8_800_000), (2080, 9_500_000, 11_200_000)):
+        save(budget, year, allowed)
+        save(spending, year, spent)
+    link(spending, budget)
+
+    assert list_gaps(cast.board, "Transport") == [
+        ("2079/80", "£200,000 under budget", False),
+        ("2080/81", "£1.7m over budget", True),
+    ]
+
+
+def test_figures_from_before_the_link_give_no_false_saving_and_no_private_budget(cast):
+    budget = add_indicator("Allowance", unit="pounds")
+    spending = add_indicator("Transport", unit="pounds")
+    save(budget, 2080, 9_500_000)
+    save(spending, 2080, 7_500_000, kind="actual")
+    link(spending, budget)
+
+    assert list_gaps(cast.board, "Transport") == [("2080/81", "£2m short of the full budget", True)]
+    assert list_gaps(None, "Transport") == []
+    assert list_reasons() == ["No budget is available for 2080/81."]
+
+
+def test_spending_and_its_budget_must_use_the_same_periods(initial_data):
+    budget = add_indicator("Allowance", unit="pounds")
+    with raises_code(ActionError, "budget_period_mismatch"):
+        link(add_indicator("Breaks", unit="pounds", frequency="quarterly"), budget)
+
+    schools = add_indicator("Schools", unit="pounds")
+    actions.save_figure(indicator=schools, period=parse_period("2078/79", "Academic year"), value=Decimal(9), by=BY)
+    with raises_code(ActionError, "budget_period_mismatch"):
+        link(schools, initial_data["budget"])
+
+    link(add_indicator("Transport", unit="pounds"), budget)
+    budget.frequency = "quarterly"
+    with raises_code(ActionError, "budget_period_mismatch"):
+        actions.save_indicator(indicator=budget, by=BY)
+
+
+def test_the_scorecard_explains_a_stored_link_that_cannot_be_compared(cast, client, initial_data):
+    breaks = add_indicator("Breaks", unit="pounds", frequency="quarterly")
+    breaks.compare_with = initial_data["budget"]
+    breaks.is_compared_with_budget = True
+    with chain.write_transaction():
+        chain.save_with_entry(breaks, action="indicator.updated", by=BY)
+    breaks.owner = cast.lead
+    actions.save_indicator(indicator=breaks, by=BY)
+
+    sentence = "Breaks is not compared with its budget. The spending is quarterly and the budget is yearly"
+    url = reverse("governance_admin:board-scorecard", args=[cast.board.pk])
+    assert sentence in words(sign_in(cast.chair.user).get(url))
+    assert sentence in words(client.get("/plan/indicators/"))
 
 
 def test_a_budget_must_be_chosen_and_in_pounds():
