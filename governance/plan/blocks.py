@@ -45,8 +45,8 @@ class PlanPriorityBlock(LiveBlock):
                 "actions": [
                     {
                         "title": action_progress.action.title,
-                        "status": str(action_progress.status),
-                        "status_label": str(action_progress.status_label),
+                        "status": str(action_progress.standing),
+                        "status_label": str(action_progress.standing_label),
                     }
                     for action_progress in progress.actions
                 ],

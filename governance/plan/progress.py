@@ -21,9 +21,11 @@ from signpost.dates import format_date
 Status = ProgressUpdate.Status
 
 ALREADY_COMPLETED = "Already completed"
+DROPPED = "dropped"
 NO_UPDATE = action_statuses.NO_UPDATE
 # In the order that decides a priority's status: it takes the first one that any of its actions has.
 STATUS_LABELS = {value: action_statuses.STATUSES[value].label for value in action_statuses.list_worst_first()}
+STANDING_LABELS = STATUS_LABELS | {DROPPED: "Dropped"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -183,10 +185,20 @@ class ActionProgress:
 
     @property
     def timing_label(self) -> str:
-        """Either "Late", or the reason that an unfinished action is no longer expected, or nothing."""
-        if self.is_unfinished and not self.is_outstanding:
-            return "Completed in a later plan" if self.is_delivered else "Dropped"
+        """Either "Late", or that an unfinished action has been completed since, or nothing."""
+        if self.is_unfinished and self.is_delivered:
+            return "Completed in a later plan"
         return "Late" if self.is_late else ""
+
+    @property
+    def standing(self) -> str:
+        """The status that a plan's pages show. Work that was given up, here or in a later plan, is no longer at risk."""
+        is_given_up = self.is_unfinished and not (self.is_outstanding or self.is_delivered)
+        return DROPPED if is_given_up else self.status
+
+    @property
+    def standing_label(self) -> str:
+        return STANDING_LABELS[self.standing]
 
     @property
     def promise_text(self) -> str:

@@ -1,4 +1,4 @@
-"""A report's exempt annex: the private indicators and unpublished forecasts that its board may see."""
+"""A report's exempt annex: the private indicators, unpublished forecasts and risks that its board may see."""
 
 from dataclasses import replace
 from datetime import date
@@ -7,41 +7,41 @@ from governance.models import Access, AgendaItem, BoardReport, Body
 from governance.plan.scorecard import Scorecard
 from governance.privacy.hiding.figures import read_figures_as
 from governance.privacy.hiding.reader import as_the_public, redacted
-from governance.reports import scorecard
+from governance.reports import risks, scorecard
 from governance.reports.selectors import Scope, get_scope
 from governance.rules import exempt_information
 from governance.rules.types import Privacy
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
-from signpost.exports.outline import Outline, Paragraph
+from signpost.exports.outline import Outline, Paragraph, Part
 
 TITLE = "Exempt annex"
 MARKING = "EXEMPT: NOT FOR PUBLICATION"
 # Of Schedule 12A. It covers the council's own financial and business affairs.
 PARAGRAPH = 3
-REASON = "It has figures or forecasts that have not been published."
+REASON = "It has figures, forecasts or risks that have not been published."
 
 
 def build(report: BoardReport, as_at: date) -> Outline | None:
-    """Return the annex, or None if the report's board has no private figures. The caller must check the reader."""
+    """Return the annex, or None if the report's board has no private figures or risks. The caller must check the reader."""
     with as_the_public():
         report = redacted(report)
         scope = get_scope(report, as_at)
-        figures = _load_private_figures(report.body, scope)
-        if figures is None:
+        content = _build_content(report, scope)
+        if not content:
             return None
         parts = (
             Paragraph(report.body.name_on(scope.as_at), "To"),
             Paragraph(format_date(scope.dated), "Date"),
             Paragraph(_describe_ground(report.body, scope.dated)),
-            *scorecard.build_section(figures, heading="Private figures"),
+            *content,
         )
         return Outline(TITLE, report.title, parts, marking=MARKING)
 
 
 def mention(report: BoardReport, scope: Scope) -> list[Paragraph]:
     """Return the public report's one line about its annex, if it has one."""
-    if _load_private_figures(report.body, scope) is None:
+    if not _build_content(report, scope):
         return []
     text = f"For members of the {report.body.name_on(scope.as_at)}. {_describe_ground(report.body, scope.dated)}"
     return [Paragraph(text, TITLE)]
@@ -85,7 +85,12 @@ def _describe_ground(body: Body, on: date) -> str:
     return exempt_information.describe_ground(get_privacy(body, on))
 
 
-def _load_private_figures(body: Body, scope: Scope) -> Scorecard | None:
+def _build_content(report: BoardReport, scope: Scope) -> list[Part]:
+    figures = _load_private_figures(report.body, scope)
+    return [*scorecard.build_section(figures, heading="Private figures"), *risks.build_section(report, scope)]
+
+
+def _load_private_figures(body: Body, scope: Scope) -> Scorecard:
     with read_figures_as(None):  # a report is the same for every reader
         whole = scope.load_scorecard(for_board=body)
     groups = {}
@@ -94,6 +99,4 @@ def _load_private_figures(body: Body, scope: Scope) -> Scorecard | None:
             groups[question] = private_rows
     budgets = [line for line in whole.budgets if line.is_private]
     notes = [note for note in whole.budget_notes if note.is_private]
-    if not (groups or budgets or notes):
-        return None
     return replace(whole, groups=groups, budgets=budgets, budget_notes=notes)

@@ -160,7 +160,7 @@ def due(progress: ActionProgress, *, marks_late: bool = True) -> str:
         text += f", moved from {progress.action.due_text}"
     if carried := progress.action.carried_note:
         text += f". {carried}"
-    return text
+    return ColouredText(text, action_statuses.RED.name) if marks_late and progress.is_late else text
 
 
 def priority_title(priority: Priority) -> str:

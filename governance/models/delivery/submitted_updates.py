@@ -120,6 +120,13 @@ class SubmittedUpdate(HidesPrivateFigures, models.Model):
         return f"action-{self.action_id}" if self.action_id else f"indicator-{self.indicator_id}"
 
     @property
+    def subject_title(self) -> str:
+        """Only for those who may read the update, because it quotes a risk."""
+        if self.risk:
+            return f"{self.risk}: {self.risk.description}"
+        return str(self.action or self.indicator)
+
+    @property
     def state_label(self) -> str:
         return "Accepted" if self.risk_id and self.state == self.State.PUBLISHED else self.get_state_display()
 

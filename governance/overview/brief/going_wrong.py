@@ -14,10 +14,9 @@ from governance.plan.admin.navigation import detail_url
 from governance.plan.lateness import count_late
 from governance.plan.progress import ActionProgress, Status
 from governance.plan.risks.permissions import can_read_risks
-from governance.plan.risks.selectors import ScoredRisk, list_open_risks
+from governance.plan.risks.selectors import list_open_risks
 from governance.plan.rounds.selectors import list_updates
 from governance.plan.scorecard import Scorecard, ScorecardBuilder
-from governance.plan.selectors import latest_progress_in
 from signpost.dates import format_date
 
 
@@ -25,17 +24,22 @@ def build_section(reader: Reader) -> Section:
     board = reader.meeting.body if reader.sees_private_figures else None
     builder = ScorecardBuilder(reader.today, board)
     scorecards = [builder.build(plan) for plan in reader.plans]
-    actions = latest_progress_in(reader.plans, reader.today)
     groups = [
-        _list_actions(reader, actions),
+        _list_actions(reader),
         _list_budgets(reader, builder.budgets, builder.budget_notes),
         _list_targets(reader, scorecards),
         _list_risks(reader),
         _list_waits(),
     ]
     if_empty = "No late action, missed target, budget, risk or wait has been recorded."
-    caveat = f"{count_late(actions).age_text} {_describe_unreviewed(reader)}".strip()
-    return Section("Going wrong", groups, if_empty, caveat)
+    caveats = [_count_late_work(reader), count_late(reader.actions).age_text, _describe_unreviewed(reader)]
+    return Section("Going wrong", groups, if_empty, " ".join(filter(None, caveats)))
+
+
+def _count_late_work(reader: Reader) -> str:
+    if others := len(reader.other_late_items):
+        return f"{reader.tracker.count_text}, including {others} under “We promised”."
+    return f"{reader.tracker.count_text}." if reader.late_action_keys else ""
 
 
 def _describe_unreviewed(reader: Reader) -> str:
@@ -46,22 +50,23 @@ def _describe_unreviewed(reader: Reader) -> str:
     return f"{count} {pluralize(count, 'update is,updates are')} waiting for review, and not shown here."
 
 
-def _list_actions(reader: Reader, actions: list[ActionProgress]) -> Group:
+def _list_actions(reader: Reader) -> Group:
     """Put red actions first, and then the longest late."""
-    concerns = [
-        progress
-        for progress in actions
-        if progress.is_outstanding and (progress.is_late or progress.status == Status.RED)
-    ]
+    concerns = [progress for progress in reader.actions if _is_concern(reader, progress)]
     concerns.sort(key=lambda progress: (progress.status != Status.RED, progress.promised_on))
     lines = [_describe_action(reader, progress) for progress in concerns]
     if_empty = "No action is red or late." if reader.plans else "This board has no plan in force."
     return Group("Red or late actions", lines, 6, if_empty)
 
 
+def _is_concern(reader: Reader, progress: ActionProgress) -> bool:
+    is_red = progress.is_outstanding and progress.status == Status.RED
+    return is_red or progress.action.key in reader.late_action_keys
+
+
 def _describe_action(reader: Reader, progress: ActionProgress) -> Line:
     action = progress.action
-    timing = describe_days_late(progress.promised_on, reader.today) if progress.is_late else f"due {progress.due_text}"
+    days_late = (reader.today - progress.promised_on).days
     context = f"{action.priority.year}."
     if progress.is_late and progress.due_on != progress.promised_on:
         context += f" First due {format_date(progress.promised_on)}, now due {progress.due_text}."
@@ -72,8 +77,10 @@ def _describe_action(reader: Reader, progress: ActionProgress) -> Line:
         who=reader.describe_owner(action),
         context=context,
         detail=f"Update of {format_date(update.dated)}: {update.text}" if update else "",
-        status=f"{STATUSES[progress.status].label}, {timing}",
-        is_concern=True,
+        rating=progress.status_label,
+        colour=STATUSES[progress.status].colour,
+        status=describe_days_late(days_late) if progress.is_late else f"Due {progress.due_text}",
+        is_concern=progress.is_late,
         is_private=reader.is_private(action.priority.year.edition),
     )
 
@@ -149,18 +156,14 @@ def _list_risks(reader: Reader) -> Group:
             url=row.url,
             who=row.risk.owner.name,
             detail=row.risk.mitigation,
-            status=_describe_score(row),
-            is_concern=row.movement == "Rose",
+            rating=row.rating,
+            colour=row.level.colour,
+            status=row.direction,
             is_private=True,
         )
         for row in list_open_risks(plans)
     ]
     return Group(title, lines, 4, "No risk is open." if plans else "")
-
-
-def _describe_score(row: ScoredRisk) -> str:
-    text = f"Score {row.score} of 25, {row.movement.lower()}"
-    return text if row.previous_score in (None, row.score) else f"{text} from {row.previous_score}"
 
 
 def _list_waits() -> Group:

@@ -1,9 +1,10 @@
 """The parts of a brief, as its template shows them."""
 
 from dataclasses import dataclass
-from datetime import date
 
 from django.template.defaultfilters import pluralize
+
+from governance.lib.action_statuses import Colour
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -15,7 +16,11 @@ class Line:
     # Short facts that tell the line from its neighbours. Unlike `what` and `detail`, they are never cut.
     context: str = ""
     detail: str = ""
+    # A rating, such as "Amber: at risk", which is shown in its own colour.
+    rating: str = ""
+    colour: Colour | None = None
     status: str = ""
+    # Whether `status` is shown in red.
     is_concern: bool = False
     is_private: bool = False
 
@@ -58,6 +63,5 @@ class Section:
         return " ".join(filter(None, sentences))
 
 
-def describe_days_late(due_on: date, today: date) -> str:
-    days = (today - due_on).days
+def describe_days_late(days: int) -> str:
     return f"{days} day{pluralize(days)} late"

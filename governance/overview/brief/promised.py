@@ -1,17 +1,20 @@
-"""The board's recent decisions, and its open actions and conditions."""
+"""The board's recent decisions, its open actions and conditions, and the late work outside its plans."""
 
+from dataclasses import replace
 from datetime import date
 from typing import NamedTuple
 
-from django.db.models import Q
+from django.db.models import Model, Q
 from django.urls import reverse
 
+from governance.coproduction.selectors import editions_with_public_record, reportable_editions
 from governance.decisions import selectors as decision_selectors
 from governance.meetings import work_programme
-from governance.models import Decision, MeetingAction
+from governance.models import Decision, FeedbackTheme, MeetingAction
 from governance.models.decisions.decision import DecisionQuerySet
 from governance.overview.brief.lines import Group, Line, Section, describe_days_late
 from governance.overview.brief.reader import Reader
+from governance.overview.tracker.late import Kind, LateItem
 from governance.rules.attendance import day_of
 from governance.ui.record_urls import get_detail_url
 from signpost.database.erasure import ERASED
@@ -24,14 +27,53 @@ class Promise(NamedTuple):
 
 
 def build_section(reader: Reader) -> Section:
-    promises = [*_list_conditions(reader), *_list_actions(reader)]
-    promises.sort(key=lambda promise: (not promise.line.is_concern, promise.due_on or date.max))
-    lines = [promise.line for promise in promises]
-    open_work = Group("Open actions and conditions", lines, 6, "No action or condition is open.")
-    return Section(
-        "We promised",
-        [open_work, *_group_decisions(reader)],
-        "There is no recent decision, open action or open condition.",
+    promises = _load_conditions(reader) | _load_actions(reader)
+    late_records = {item.record for item in reader.other_late_items}
+    in_time = [promise for record, promise in promises.items() if record not in late_records]
+    in_time.sort(key=lambda promise: promise.due_on or date.max)
+    if_empty = "No other action or condition is open." if promises else "No action or condition is open."
+    groups = [
+        Group("Late work", _list_late_work(reader, promises), 8),
+        Group("Open actions and conditions", [promise.line for promise in in_time], 4 if late_records else 6, if_empty),
+        *_group_decisions(reader),
+    ]
+    return Section("We promised", groups, "There is no recent decision, open action or open condition.")
+
+
+def _list_late_work(reader: Reader, promises: dict[Model, Promise]) -> list[Line]:
+    """Return a line for each of the tracker's late items that is not listed with the plan's actions."""
+    named_ids = set(reportable_editions().values_list("pk", flat=True))
+    answered_ids = set(editions_with_public_record().values_list("pk", flat=True))
+    lines = []
+    for item in reader.other_late_items:
+        if item.record in promises:
+            line = promises[item.record].line
+        elif reader.is_officer:
+            line = _describe_for_officer(item)
+        else:
+            line = _describe_for_member(item, named_ids, answered_ids)
+        lines.append(replace(line, status=describe_days_late(item.days), is_concern=True))
+    return lines
+
+
+def _describe_for_officer(item: LateItem) -> Line:
+    context = f"{item.kind} for “{item.edition.title}”." if item.edition else f"{item.kind}."
+    return Line(what=item.what, url=item.url, who=item.who, context=context, is_private=item.is_exempt)
+
+
+def _describe_for_member(item: LateItem, named_ids: set[int], answered_ids: set[int]) -> Line:
+    """A member has only the public pages, so anything that is not on them is given by its kind alone."""
+    edition = item.edition
+    if edition is None or edition.pk not in named_ids:
+        return Line(what=item.kind, url="", who=item.role, is_private=item.is_exempt)
+    is_public_answer = isinstance(item.record, FeedbackTheme) and edition.pk in answered_ids
+    can_quote = item.kind == Kind.STEP or is_public_answer
+    return Line(
+        what=item.what if can_quote else item.kind,
+        url="",
+        who=item.role,
+        context=f"{item.kind} for “{edition.title}”." if can_quote else f"For “{edition.title}”.",
+        is_private=item.is_exempt,
     )
 
 
@@ -89,47 +131,40 @@ def _get_decision_urls(reader: Reader, decisions: list[Decision]) -> dict[int, s
     return {decision.pk: decision.get_absolute_url() if decision.pk in with_page else "" for decision in decisions}
 
 
-def _list_conditions(reader: Reader) -> list[Promise]:
+def _load_conditions(reader: Reader) -> dict[Model, Promise]:
     """Return the conditions that the board set, or that another set on a document that it oversees or considers."""
     is_own = Q(decision__body=reader.meeting.body_id) | Q(decision__submission__passage__edition__in=reader.edition_ids)
     conditions = list(filter(reader.can_read, decision_selectors.confirmed_conditions().filter(is_own)))
     urls = _get_decision_urls(reader, [condition.decision for condition in conditions])
-    promises = []
+    promises: dict[Model, Promise] = {}
     for condition in conditions:
-        is_late = condition.is_overdue(reader.today) and not condition.discharge_id
-        status = _describe_due(condition.due_on, reader.today, is_late=is_late)
         line = Line(
             what=condition.text,
             url=urls[condition.decision_id],
             who=reader.describe_owner(condition),
             detail=f"Condition set by the {condition.decision.body} on “{condition.decision.title}”",
-            status=condition.standing if condition.discharge_id else status,
-            is_concern=is_late,
+            status=condition.standing if condition.discharge_id else _describe_due(condition.due_on),
             is_private=reader.is_private(condition),
         )
-        promises.append(Promise(line, condition.due_on))
+        promises[condition] = Promise(line, condition.due_on)
     return promises
 
 
-def _list_actions(reader: Reader) -> list[Promise]:
+def _load_actions(reader: Reader) -> dict[Model, Promise]:
     """Return the actions that the board set or must answer. An erased one no longer says what was promised."""
     body = reader.meeting.body
     actions = work_programme.open_actions(None).filter(Q(body=body) | Q(asked_of=body)).exclude(text=ERASED)
-    late_ids = set(work_programme.overdue(reader.today).values_list("pk", flat=True))
-    promises = []
+    promises: dict[Model, Promise] = {}
     for action in filter(reader.can_read, actions.select_related("body", "asked_of")):
-        is_late = action.pk in late_ids
-        status = _describe_due(action.due_on, reader.today, is_late=is_late)
         line = Line(
             what=action.text,
             url=_get_action_url(reader, action),
             who=str(action.asked_of or reader.describe_owner(action)),
             detail=f"Recommended by the {action.body}" if action.asked_of else "",
-            status="Answered" if action.answered_on else status,
-            is_concern=is_late,
+            status="Answered" if action.answered_on else _describe_due(action.due_on),
             is_private=reader.is_private(action),
         )
-        promises.append(Promise(line, action.due_on))
+        promises[action] = Promise(line, action.due_on)
     return promises
 
 
@@ -141,7 +176,5 @@ def _get_action_url(reader: Reader, action: MeetingAction) -> str:
     return reverse("governance:body", args=[action.body.slug])
 
 
-def _describe_due(due_on: date | None, today: date, *, is_late: bool) -> str:
-    if due_on is None:
-        return "No due date"
-    return describe_days_late(due_on, today) if is_late else f"Due {format_date(due_on)}"
+def _describe_due(due_on: date | None) -> str:
+    return f"Due {format_date(due_on)}" if due_on else "No due date"

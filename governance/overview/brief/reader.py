@@ -5,14 +5,16 @@ from datetime import date
 from functools import cached_property
 from typing import Any
 
-from django.db.models import Model, Q
+from django.db.models import Model
 from django.urls import reverse
 
 from governance.core.ledger.serializers import subject_of
-from governance.models import AgendaItem, Condition, Edition, Meeting, MeetingAction, Person, PlanAction, PlanYear
+from governance.models import AgendaItem, Condition, Meeting, MeetingAction, Person, PlanAction, PlanYear
 from governance.models.meetings import MET
-from governance.overview.tracker.late import describe_owner
+from governance.overview.tracker.late import LateItem, describe_owner
+from governance.overview.tracker.overview import Overview, build_overview, list_board_editions
 from governance.plan import selectors as plan_selectors
+from governance.plan.progress import ActionProgress
 from governance.plan.rounds.permissions import list_note_boards
 from governance.privacy.redaction.permissions import can_open_files, redactor_for, rights_of
 from governance.states import EditionState
@@ -51,9 +53,30 @@ class Reader:
     @cached_property
     def edition_ids(self) -> set[int]:
         """The editions that the board oversees, or that were submitted to it."""
-        body = self.meeting.body_id
-        editions = Edition.objects.filter(Q(document__overseen_by=body) | Q(passages__submissions__body=body))
-        return set(editions.values_list("pk", flat=True))
+        return set(list_board_editions(self.meeting.body).values_list("pk", flat=True))
+
+    @cached_property
+    def tracker(self) -> Overview:
+        """The tracker, filtered by the board. It alone decides what the brief lists as late."""
+        return build_overview(self.user, self.today, self.meeting.body)
+
+    @cached_property
+    def actions(self) -> list[ActionProgress]:
+        return plan_selectors.latest_progress_in(self.plans, self.today)
+
+    @cached_property
+    def late_action_keys(self) -> set[int]:
+        """The keys of those actions that are late."""
+        late = {item.record.key for item in self.tracker.late_items if isinstance(item.record, PlanAction)}
+        return late.intersection(progress.action.key for progress in self.actions)
+
+    @cached_property
+    def other_late_items(self) -> list[LateItem]:
+        """The rest of the late work, longest late first."""
+        return [item for item in self.tracker.late_items if not self._is_listed_action(item)]
+
+    def _is_listed_action(self, item: LateItem) -> bool:
+        return isinstance(item.record, PlanAction) and item.record.key in self.late_action_keys
 
     @cached_property
     def plans(self) -> list[PlanYear]:

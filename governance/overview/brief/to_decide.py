@@ -105,7 +105,7 @@ def _list_notes(reader: Reader) -> Group:
             what=update.private_note,
             url=f"{reverse('rounds_admin:notes')}#note-{update.pk}" if can_own_actions(reader.user) else "",
             who=str(update.author or ""),
-            detail=f"About “{update.action or update.indicator}”",
+            detail=f"About “{update.subject_title}”",
             status=f"Sent {format_date(update.dated)}",
             is_private=True,
         )

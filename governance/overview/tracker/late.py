@@ -26,6 +26,7 @@ from governance.plan.progress import ActionProgress
 from governance.privacy.redaction.permissions import redactor_for, rights_of
 from governance.states import EditionState
 from governance.ui.record_urls import get_detail_url
+from signpost.database.erasure import ERASED
 
 
 class Kind(StrEnum):
@@ -43,6 +44,8 @@ class LateItem:
     kind: Kind
     what: str
     who: str
+    # `who` without anybody's name, if it is known.
+    role: str = ""
     days: int
     url: str
     note: str = ""
@@ -54,6 +57,11 @@ class LateItem:
     is_exempt: bool = False
     # For a plan action: the count for its whole plan, as other pages give it.
     lateness: Lateness | None = None
+
+    @property
+    def record(self) -> Model | None:
+        """The record that is late. A step has none."""
+        return self.records[0] if self.records else None
 
 
 def list_late_items(user: Any, today: date) -> list[LateItem]:
@@ -112,7 +120,9 @@ def _find_confirmations(today: date) -> Iterator[LateItem]:
 
 
 def _find_meeting_actions(today: date) -> Iterator[LateItem]:
-    overdue = work_programme.overdue(today).select_related("body", "asked_of", "owner", "agenda_item")
+    """An erased action no longer says what was promised."""
+    overdue = work_programme.overdue(today).exclude(text=ERASED)
+    overdue = overdue.select_related("body", "asked_of", "owner", "agenda_item")
     for action in overdue.annotate(is_response=FROM_SCRUTINY):
         if action.due_on:
             yield LateItem(
@@ -136,6 +146,7 @@ def _find_promises(today: date) -> Iterator[LateItem]:
                 kind=Kind.PROMISE,
                 what="A private answer to a reviewer" if theme.is_private else theme.response,
                 who=f"Lead officer, {board}",
+                role=f"Lead officer, {board}",
                 days=(today - promise.due_on).days,
                 url=reverse("governance_admin:edition-people", args=[theme.edition_id]),
                 edition=theme.edition,

@@ -1,13 +1,16 @@
-"""The tracker's rows joined to what is late, for both the page and its export."""
+"""The tracker's rows joined to what is late, for the page, its export and a meeting's brief."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from governance.models import Body
+from django.db.models import Q, QuerySet
+
+from governance.models import Body, Edition
 from governance.overview.tracker.late import Kind, LateItem, list_late_items
 from governance.overview.tracker.presenters import Row, list_rows
+from governance.states import EditionState
 
 # A document with more late plan actions than this has them folded.
 _MAX_UNFOLDED_ACTIONS = 3
@@ -70,8 +73,17 @@ class Overview:
         return any(entry.row.is_exempt for entry in self.entries) or any(item.is_exempt for item in self.late_items)
 
 
+def list_board_editions(board: Body) -> QuerySet[Edition]:
+    """Return the editions that the board oversees, or that were submitted to it."""
+    return Edition.objects.filter(Q(document__overseen_by=board) | Q(passages__submissions__body=board))
+
+
 def build_overview(user: Any, today: date, board: Body | None = None) -> Overview:
-    rows = [row for row in list_rows(user, today) if board is None or board.pk in row.boards]
+    rows = list_rows(user, today)
+    if board:
+        in_force = list_board_editions(board).filter(state=EditionState.IN_FORCE)
+        document_ids = set(in_force.values_list("document", flat=True))
+        rows = [row for row in rows if board.pk in row.boards or row.document.pk in document_ids]
     by_document: dict[int, list[LateItem]] = {row.document.pk: [] for row in rows}
     others = []
     for item in list_late_items(user, today):
@@ -94,5 +106,12 @@ def _find_late_step(row: Row, items: list[LateItem]) -> Iterator[LateItem]:
     if row.days_late and not is_listed:
         who = ", ".join(filter(None, [row.names, row.step.waits_for]))
         yield LateItem(
-            kind=Kind.STEP, what=row.step.title, who=who, days=row.days_late, url=row.url, is_exempt=row.is_exempt
+            kind=Kind.STEP,
+            what=row.step.title,
+            who=who,
+            role=row.step.waits_for,
+            days=row.days_late,
+            url=row.url,
+            edition=row.edition,
+            is_exempt=row.is_exempt,
         )

@@ -32,6 +32,7 @@ class Row:
     title: str
     url: str
     stage: str
+    edition: Edition | None = None
     route: Sequence[route_steps.Step] = ()
     step: EditionStep = _NO_STEP
     # The names of the people whose task the step is.
@@ -127,7 +128,7 @@ class _Tracker:
         return row
 
     def _build_edition_row(self, edition: Edition) -> Row:
-        row = Row(edition.document, edition.title, get_detail_url(edition), edition.status_label)
+        row = Row(edition.document, edition.title, get_detail_url(edition), edition.status_label, edition)
         row.is_exempt = subject_of(edition) in self.exempt
         row.step = self.steps[edition.pk][0]
         facts = self.facts[edition.pk]

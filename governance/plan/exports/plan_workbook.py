@@ -17,7 +17,7 @@ from governance.documents import approval_status
 from governance.lib import action_statuses
 from governance.models import PlanAction, PlanYear, ReportingRound
 from governance.plan import measures, selectors
-from governance.plan.progress import STATUS_LABELS, ActionProgress, PriorityProgress
+from governance.plan.progress import STANDING_LABELS, STATUS_LABELS, ActionProgress, PriorityProgress
 from governance.plan.risks.selectors import list_round_risks
 from governance.privacy.hiding.reader import as_the_public
 from signpost.dates import format_date
@@ -93,7 +93,7 @@ def _progress(plan: Plan, previous: ReportingRound | None = None) -> Worksheet:
             ", ".join(filter(None, (progress.action.owner_title, progress.action.organisation))),
             _describe_due(progress) if progress.is_counted else "",
             *([_status(previous.status_of(progress.action) or "")] if previous else []),
-            progress.uncounted_label or _status(progress.status),
+            progress.uncounted_label or _status(progress.standing),
             *(
                 (progress.latest_update.text, progress.latest_update.dated)
                 if progress.latest_update
@@ -214,7 +214,7 @@ def get_status_fill(status: str) -> str:
 
 
 def _status(status: str) -> Cell:
-    return Cell(STATUS_LABELS.get(status, "Not in the plan"), get_status_fill(status))
+    return Cell(STANDING_LABELS.get(status, "Not in the plan"), get_status_fill(status))
 
 
 def _figure(text: str) -> Cell:

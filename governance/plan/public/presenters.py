@@ -10,10 +10,11 @@ from governance.lib import action_statuses
 from governance.models import PlanYear, ReportingRound
 from governance.plan.lateness import Lateness, count_late
 from governance.plan.measures import MeasureProgress
-from governance.plan.progress import NO_UPDATE, ActionProgress, PriorityProgress
+from governance.plan.progress import DROPPED, NO_UPDATE, STANDING_LABELS, ActionProgress, PriorityProgress
 
 # In the order of the key under a progress bar, without the colour's name: "On track".
 SHORT_LABELS = {value: action_statuses.STATUSES[value].short_label for value in action_statuses.list_complete_first()}
+SHORT_LABELS[DROPPED] = STANDING_LABELS[DROPPED]
 # As many columns as fit on a phone.
 ROUNDS_PER_TABLE = 4
 
@@ -56,7 +57,7 @@ class Overview:
 
     @cached_property
     def counts(self) -> dict[str, int]:
-        return count_statuses(progress.status for progress in self.actions)
+        return count_statuses(progress.standing for progress in self.actions)
 
     @cached_property
     def late(self) -> Lateness:
@@ -81,7 +82,7 @@ class Overview:
     @property
     def has_status(self) -> bool:
         """Whether any action has been reported on, in this plan or before it was carried over."""
-        return any(status != NO_UPDATE for status in self.counts)
+        return any(progress.status != NO_UPDATE for progress in self.actions)
 
     @cached_property
     def news(self) -> list[ActionProgress]:

@@ -16,6 +16,7 @@ from governance.models.delivery.risks import Impact, Likelihood
 from governance.plan import selectors as plans
 from governance.plan.admin import owner_views
 from governance.plan.admin.owner_views import can_own_actions
+from governance.plan.progress import ActionProgress
 from governance.plan.risks import actions, selectors
 from governance.plan.risks.permissions import can_read_risks, list_risk_boards, validate_risk_officer
 from governance.plan.rounds import selectors as rounds
@@ -61,9 +62,8 @@ class RiskForm(ActionModelForm):
 def index(request: HttpRequest) -> HttpResponse:
     board_ids = {board.pk for board in list_risk_boards(get_current_person(request))}
     years = [year for year in plans.plans_in_force() if year.edition.document.overseen_by_id in board_ids]
-    risks = selectors.list_open_risks(years)
-    registers = [(year, [row for row in risks if row.risk.year_id == year.key]) for year in years]
-    return render_admin(request, "governance/admin/plan/risks/index.html", TITLE, registers=registers)
+    rows = _list_rows(years)
+    return render_admin(request, "governance/admin/plan/risks/index.html", TITLE, years=years, rows=rows)
 
 
 @user_passes_test(can_own_actions)
@@ -72,15 +72,13 @@ def register(request: HttpRequest, pk: int) -> HttpResponse:
     by = get_current_person(request)
     year = plans.version_in_force(get_object_or_404(PlanYear, pk=pk))
     _require_reader(by, year)
-    risks = selectors.list_open_risks([year])
-    linked = plans.progress_by_key([row.risk.action_id for row in risks if row.risk.action_id], timezone.localdate())
     return render_admin(
         request,
         "governance/admin/plan/risks/register.html",
         _get_title(year),
         (TITLE, reverse("risks_admin:index")),
         year=year,
-        rows=[(row, linked.get(row.risk.action_id or 0)) for row in risks],
+        rows=_list_rows([year]),
         closed=selectors.list_risks([year]).filter(is_closed=True),
         may_edit=not get_blocking_errors(validate_risk_officer, by=by, year=year),
         can_open_plan=can_view_governance(request.user),
@@ -151,6 +149,13 @@ class UpdateView(owner_views.UpdateView):
 
     def get_crumbs(self) -> list[Crumb]:
         return owner_views.get_own_crumbs()
+
+
+def _list_rows(years: list[PlanYear]) -> list[tuple[selectors.ScoredRisk, ActionProgress | None]]:
+    """Return each open risk with the progress of its action."""
+    risks = selectors.list_open_risks(years)
+    linked = plans.progress_by_key([row.risk.action_id for row in risks if row.risk.action_id], timezone.localdate())
+    return [(row, linked.get(row.risk.action_id or 0)) for row in risks]
 
 
 def _require_reader(person: Person | None, year: PlanYear) -> None:

@@ -22,6 +22,20 @@ def can_read_risks(person: Person | None, plan: PlanYear) -> bool:
     return list_risk_boards(person).filter(pk=plan.edition.document.overseen_by_id).exists()
 
 
+def can_board_read_risks(body: Body, plan: PlanYear) -> bool:
+    """Return whether everyone who gets the body's exempt papers, as a member or an officer, may read the plan's risks.
+
+    Statutory officers and auditors are not counted, because they read every board's private records.
+    """
+    if plan.edition.document.overseen_by_id != body.pk:
+        return False
+    today = timezone.localdate()
+    post_holders = Appointment.objects.on(today).filter(body=body).values("person")
+    acting_clerks = [user_id for user_id, body_id in permissions.get_acting_clerks(today) if body_id == body.pk]
+    officers = Person.objects.filter(Q(pk__in=post_holders) | Q(user__in=acting_clerks))
+    return all(can_read_risks(officer, plan) for officer in officers)
+
+
 def validate_risk_officer(*, year: PlanYear, by: Actor) -> list[str]:
     if not isinstance(by, Person):
         return []

@@ -7,7 +7,17 @@ from typing import NamedTuple
 from django.db.models import QuerySet
 from django.urls import reverse
 
+from governance.lib.action_statuses import AMBER, GREEN, RED, Colour
 from governance.models import PlanYear, ReportingRound, Risk, RoundRisks
+
+
+class Level(NamedTuple):
+    lowest_score: int
+    label: str
+    colour: Colour
+
+
+LEVELS = (Level(15, "High", RED), Level(8, "Medium", AMBER), Level(1, "Low", GREEN))
 
 
 class EarlierScore(NamedTuple):
@@ -28,6 +38,22 @@ class ScoredRisk:
     @property
     def score(self) -> int:
         return self.likelihood * self.impact
+
+    @property
+    def level(self) -> Level:
+        return next(level for level in LEVELS if self.score >= level.lowest_score)
+
+    @property
+    def rating(self) -> str:
+        """For example, "High: 20 of 25"."""
+        return f"{self.level.label}: {self.score} of 25"
+
+    @property
+    def direction(self) -> str:
+        """For example, "Rose from 12" or "No change"."""
+        if self.previous_score in (None, self.score):
+            return self.movement
+        return f"{self.movement} from {self.previous_score}"
 
     @property
     def previous_score(self) -> int | None:

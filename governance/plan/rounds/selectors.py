@@ -61,7 +61,7 @@ def list_updates(year: PlanYear) -> QuerySet[SubmittedUpdate]:
 def list_private_notes(boards: Iterable[Body]) -> QuerySet[SubmittedUpdate]:
     """Return the updates that have a private note, in the plans that these boards oversee, newest first."""
     notes = SubmittedUpdate.objects.filter(year__edition__document__overseen_by__in=boards).exclude(private_note="")
-    return notes.select_related("year", "round", "author", "action__priority", "indicator").reverse()
+    return notes.select_related("year", "round", "author", "action__priority", "indicator", "risk").reverse()
 
 
 def find_subject(year: PlanYear, key: str) -> Subject | None:

@@ -88,7 +88,7 @@ def read_annex(request: HttpRequest, pk: int, extension: str = "") -> HttpRespon
         return _back_with_error(request, INVALID_DATE)
     outline = annex.build(report, as_at)
     if outline is None:
-        return _back_with_error(request, "That report has no exempt annex, because none of its figures is private.")
+        return _back_with_error(request, "That report has no exempt annex, because it has no private figure or risk.")
     if extension:
         return _serve(request, outline, extension)
     return base.render_admin(

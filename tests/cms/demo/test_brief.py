@@ -33,6 +33,7 @@ def test_it_holds_what_the_board_must_know_and_every_link_opens(demonstration, e
     assert count("Private", "forecast", "£6.5m over budget") == 1
     assert count("Private", "forecast", "£18m over budget") == 1
     assert count("About 2 years", "Checked") >= 1
-    assert count("Score", "of 25") == 4
+    assert count(" of 25") == 4
+    assert count("High: 25 of 25", "Rose from 20") == 1
     urls = {link["href"] for link in page.select(".brief-lines a")}
     assert [url for url in urls if client.get(url).status_code != 200] == []

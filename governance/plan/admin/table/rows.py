@@ -5,13 +5,13 @@ from dataclasses import dataclass
 from governance.documents import approval_status
 from governance.models import PlanAction, PlanYear, SubmittedUpdate
 from governance.plan import selectors
-from governance.plan.progress import ALREADY_COMPLETED, STATUS_LABELS, ActionProgress, PriorityProgress
+from governance.plan.progress import ALREADY_COMPLETED, STANDING_LABELS, ActionProgress, PriorityProgress
 from governance.plan.rounds import selectors as rounds
 from governance.plan.rounds.items import Item, State
 
 WITHDRAWN = "withdrawn"
 COMPLETED_EARLIER = "completed_earlier"
-STATUSES = STATUS_LABELS | {COMPLETED_EARLIER: ALREADY_COMPLETED, WITHDRAWN: "Withdrawn"}
+STATUSES = STANDING_LABELS | {COMPLETED_EARLIER: ALREADY_COMPLETED, WITHDRAWN: "Withdrawn"}
 FLAGS = {
     "late": "Late",
     "overdue": "Past current due date",
@@ -38,7 +38,7 @@ class ActionRow:
     def status(self) -> str:
         if self.progress.is_withdrawn:
             return WITHDRAWN
-        return COMPLETED_EARLIER if self.progress.is_completed_earlier else self.progress.status
+        return COMPLETED_EARLIER if self.progress.is_completed_earlier else self.progress.standing
 
     @property
     def status_label(self) -> str:

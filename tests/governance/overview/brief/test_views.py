@@ -9,9 +9,13 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.bodies.actions import memberships
+from governance.coproduction import actions as coproduction
+from governance.core.ledger import chain
 from governance.meetings.actions import action_items, agenda, papers, private_session, schedule
 from governance.models import Access, AgendaItem, BoardReport, Membership, Seat, Terms
+from governance.overview.tracker.overview import build_overview
 from governance.plan.actions import amendments, progress
+from governance.plan.risks.actions import add_risk
 from governance.plan.rounds.actions import updates
 from governance.reports import actions as reports
 from governance.rules.types import NewCondition
@@ -225,6 +229,54 @@ def test_a_promise_says_who_has_it_and_whether_it_is_late(cast, board, chair, me
     assert "Book a room. Head of SEND 3 days late" in promised
     assert "Publish an easy read. Head of SEND" in promised
     assert promised.count("3 days late") == 2
+
+
+def test_it_lists_the_same_late_work_as_the_tracker(cast, board, chair, member):
+    assign(cast, "Book a room.")
+    approve_with_condition(cast, "conditional")
+    for edition, response in ((board.plan.year.edition, "Fix it."), (approval_rounds.draft(cast, slug="new"), "Hush.")):
+        theme = coproduction.save_theme(edition=edition, title="Waits", you_said="It is slow.", by=cast.lead)
+        coproduction.respond_to_theme(
+            theme=theme, response_type="will", response=response, due_on=in_days(1), by=cast.lead
+        )
+
+    with making.clock(timezone.now() + timedelta(days=4)):
+        tracker = build_overview(cast.chair.user, in_days(0), cast.board)
+        for_chair, for_member = (" ".join(read(reader, board.meeting, "?all").values()) for reader in (chair, member))
+
+    assert len(tracker.late_items) >= 4
+    assert all(item.what in for_chair for item in tracker.late_items)
+    for brief in (for_chair, for_member):
+        assert tracker.count_text in brief
+        assert brief.count(" days late") == len(tracker.late_items)
+        assert "Fix it." in brief
+    assert "Hush." not in for_member
+
+
+def test_it_lists_an_overdue_review(cast, board):
+    edition = approval_rounds.draft(cast, slug="reviewed")
+    approval_rounds.adopt(cast, edition)
+    edition.refresh_from_db()
+    edition.review_due_on = in_days(-5)
+    with chain.write_transaction():
+        chain.save_with_entry(edition, action="edition.updated", by=making.BY)
+
+    for person, role in ((cast.chair, "Chair"), (board.member, "Board member")):
+        promised = read(officers.signed_in(person, role=role), board.meeting)["We promised"]
+        assert f"for “{edition.title}”. 5 days late" in promised
+        assert cast.lead.name not in promised or person == cast.chair
+
+
+def test_a_note_on_a_risk_is_headed_by_the_risk(cast, board, chair):
+    year = board.plan.year
+    scores = {"likelihood": 4, "impact": 5}
+    risk = add_risk(year=year, owner=cast.lead, description="Staff leave.", mitigation="Pay.", by=cast.lead, **scores)
+    updates.submit_update(year=year, subject=risk, text="Pay.", private_note="Two left.", by=cast.lead, **scores)
+
+    brief = read(chair, board.meeting)
+    assert "About “Risk 1: Staff leave.”" in brief["To decide"]
+    assert "High: 20 of 25 New" in brief["Going wrong"]
+    assert "<h2>Risk 1: Staff leave.</h2>" in chair.get(reverse("rounds_admin:notes")).text
 
 
 def test_a_long_list_starts_with_the_worst_and_links_to_the_rest(cast, board, chair):

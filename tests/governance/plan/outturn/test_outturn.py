@@ -83,7 +83,8 @@ def test_the_page_gives_each_outcome_and_measure(client, outturn):
 
 def test_last_years_plan_agrees_with_its_outturn_and_the_next_plan(client, cast, plan, outturn):
     assert "1 action is late" in read(client, plan.year.get_absolute_url())
-    assert "Print a leaflet No update yet Dropped" in read(client, plan.priority.get_absolute_url())
+    assert read(client, plan.priority.get_absolute_url()).count("Print a leaflet Dropped") == 2  # and the timeline
+    assert "1 dropped" in read(client, plan.year.get_absolute_url())
     assert selectors.action_progress(plan.unwanted, plan.year.ends_on).is_late
 
     progress.add_update(action=selectors.actions().get(pk=plan.copy.pk), status="complete", text="Open.", by=cast.lead)

@@ -36,7 +36,11 @@ def test_an_officer_adds_corrects_closes_and_reopens_a_risk(lead, plan):
 
     save(lead, reverse("risks_admin:edit", args=[added.pk]), likelihood=4, action=plan.action.pk)
     assert read_movements(plan.year) == [(20, None, "New"), (12, None, "New")]
-    assert "Risk 2: Staff leave. Score 20 out of 25. New" in officers.words(lead.get(register))
+    for url in (register, reverse("risks_admin:index")):
+        table = officers.words(lead.get(url))
+        assert "Risk 2: Staff leave. High: 20 of 25 Likelihood 4" in table
+        assert "New Mentoring." in table
+        assert "Medium: 12 of 25" in table
 
     save(lead, reverse("risks_admin:close", args=[added.pk]))
     assert len(read_movements(plan.year)) == 1

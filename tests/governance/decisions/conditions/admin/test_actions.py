@@ -31,12 +31,12 @@ def module_data(submitted_edition_data):
 def test_a_decisions_page_says_that_a_condition_is_overdue(send_board, edition, submission, board_clerk, monkeypatch):
     decision = making.decide(send_board, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[making.condition()])
     url = reverse("governance_admin:decision", args=[decision.pk])
-    assert "Open, overdue" not in board_clerk.get(url).text
+    assert 'Open</span> <strong class="governance-late">Late' not in board_clerk.get(url).text
 
     later = decision.conditions.get().due_on + timedelta(days=1)
     monkeypatch.setattr(timezone, "localdate", lambda *args: later)
 
-    assert "Open, overdue" in board_clerk.get(url).text
+    assert 'Open</span> <strong class="governance-late">Late' in board_clerk.get(url).text
 
 
 def test_a_condition_is_discharged(send_board, wellbeing, edition, submission, board_clerk):
