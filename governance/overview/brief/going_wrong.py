@@ -38,8 +38,8 @@ def build_section(reader: Reader) -> Section:
 
 def _count_late_work(reader: Reader) -> str:
     if others := len(reader.other_late_items):
-        return f"{reader.tracker.count_text}, including {others} under “We promised”."
-    return f"{reader.tracker.count_text}." if reader.late_action_keys else ""
+        return f"{reader.tracker.count_text} for this board, including {others} under “We promised”."
+    return f"{reader.tracker.count_text} for this board." if reader.late_action_keys else ""
 
 
 def _describe_unreviewed(reader: Reader) -> str:

@@ -32,9 +32,11 @@ def build_section(reader: Reader) -> Section:
     in_time = [promise for record, promise in promises.items() if record not in late_records]
     in_time.sort(key=lambda promise: promise.due_on or date.max)
     if_empty = "No other action or condition is open." if promises else "No action or condition is open."
+    late = _list_late_work(reader, promises)
+    room_left = max(6 - len(late), 2)
     groups = [
-        Group("Late work", _list_late_work(reader, promises), 8),
-        Group("Open actions and conditions", [promise.line for promise in in_time], 4 if late_records else 6, if_empty),
+        Group("Late work", late, 6),
+        Group("Open actions and conditions", [promise.line for promise in in_time], room_left, if_empty),
         *_group_decisions(reader),
     ]
     return Section("We promised", groups, "There is no recent decision, open action or open condition.")

@@ -41,6 +41,7 @@ _IN_REPORTS = (
     "nationaldocument",
     "boardreport",
     "reportparagraph",
+    "risk",
     "meetingaction",
 )
 # These models own a text's title. Other rows only repeat it.

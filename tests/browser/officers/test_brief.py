@@ -19,4 +19,5 @@ def test_the_demos_brief_prints_on_two_pages(live_demonstration: str, desktop: P
     first, second = (" ".join(sheet.extract_text().split()) for sheet in printed.pages)
     assert "To decide" in first
     assert "Page 2 of 2" in second
-    assert ("We promised" in first) == ("Open actions and conditions" in first)
+    has_heading = "We promised" in first.replace("“We promised”", "")
+    assert has_heading == ("Late work" in first)

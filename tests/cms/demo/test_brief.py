@@ -27,6 +27,7 @@ def test_it_holds_what_the_board_must_know_and_every_link_opens(demonstration, e
     assert count("Red: off track") == 3
     assert count("Private", "decision on next year’s funding") == 1
     assert count("First due", "will consider options at its next meeting.") == 1
+    assert count("Review the document in force", "late") == 1
     assert count("[erased]") == 0
     assert count("Condition set by", "late") == 1
     assert count("£4.2m over budget") == 1

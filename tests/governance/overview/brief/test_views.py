@@ -257,14 +257,14 @@ def test_it_lists_an_overdue_review(cast, board):
     edition = approval_rounds.draft(cast, slug="reviewed")
     approval_rounds.adopt(cast, edition)
     edition.refresh_from_db()
-    edition.review_due_on = in_days(-5)
+    edition.review_by = in_days(-5)
     with chain.write_transaction():
         chain.save_with_entry(edition, action="edition.updated", by=making.BY)
 
     for person, role in ((cast.chair, "Chair"), (board.member, "Board member")):
         promised = read(officers.signed_in(person, role=role), board.meeting)["We promised"]
         assert f"for “{edition.title}”. 5 days late" in promised
-        assert cast.lead.name not in promised or person == cast.chair
+        assert (cast.lead.name in promised) == (person == cast.chair)
 
 
 def test_a_note_on_a_risk_is_headed_by_the_risk(cast, board, chair):

@@ -56,13 +56,17 @@ def test_they_are_left_out_if_any_reader_may_not_read_them(cast, plan, risk):
     assert not read_annex(write(cast, plan))
 
 
-def test_erasing_a_risk_reaches_an_attached_annex(cast, plan, risk, monitoring, protection):
+def test_erasing_a_risk_reaches_an_attached_annex(
+    cast, plan, risk, monitoring, protection, django_capture_on_commit_callbacks
+):
     report = write(cast, plan)
     meeting = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=30), by=cast.clerk)
     item = agenda.list_item(meeting=meeting, title="Progress", by=cast.clerk)
     outline = highlight.build(report, report.as_at)
     actions.attach_outline(outline=outline, agenda_item=item, report=report, as_at=report.as_at, by=cast.clerk)
 
-    erase_row(risk, monitoring, protection)
+    with django_capture_on_commit_callbacks(execute=True):
+        erase_row(risk, monitoring, protection)
 
     assert report_files.is_withheld(Paper.objects.get(is_exempt_annex=True).file)
+    assert not report_files.is_withheld(Paper.objects.get(is_exempt_annex=False).file)
