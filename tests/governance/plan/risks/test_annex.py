@@ -69,4 +69,4 @@ def test_erasing_a_risk_reaches_an_attached_annex(
         erase_row(risk, monitoring, protection)
 
     assert report_files.is_withheld(Paper.objects.get(is_exempt_annex=True).file)
-    assert not report_files.is_withheld(Paper.objects.get(is_exempt_annex=False).file)
+    assert not report_files.is_withheld(Paper.objects.get(agenda_item=item, is_exempt_annex=False).file)
