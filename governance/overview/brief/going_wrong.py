@@ -4,7 +4,7 @@ from django.template.defaultfilters import pluralize
 from django.urls import reverse
 from django.utils.text import capfirst
 
-from governance.indicators.budgets import BudgetLine
+from governance.indicators.budgets import BudgetLine, BudgetNote
 from governance.lib.action_statuses import STATUSES
 from governance.models import Indicator, SubmittedUpdate
 from governance.overview.brief.lines import Group, Line, Section, describe_days_late
@@ -14,10 +14,9 @@ from governance.plan.admin.navigation import detail_url
 from governance.plan.lateness import count_late
 from governance.plan.progress import ActionProgress, Status
 from governance.plan.risks.permissions import can_read_risks
-from governance.plan.risks.selectors import ScoredRisk, list_open_risks
+from governance.plan.risks.selectors import list_open_risks
 from governance.plan.rounds.selectors import list_updates
 from governance.plan.scorecard import Scorecard, ScorecardBuilder
-from governance.plan.selectors import latest_progress_in
 from signpost.dates import format_date
 
 
@@ -25,17 +24,22 @@ def build_section(reader: Reader) -> Section:
     board = reader.meeting.body if reader.sees_private_figures else None
     builder = ScorecardBuilder(reader.today, board)
     scorecards = [builder.build(plan) for plan in reader.plans]
-    actions = latest_progress_in(reader.plans, reader.today)
     groups = [
-        _list_actions(reader, actions),
-        _list_budgets(reader, builder.budgets),
+        _list_actions(reader),
+        _list_budgets(reader, builder.budgets, builder.budget_notes),
         _list_targets(reader, scorecards),
         _list_risks(reader),
         _list_waits(),
     ]
     if_empty = "No late action, missed target, budget, risk or wait has been recorded."
-    caveat = f"{count_late(actions).age_text} {_describe_unreviewed(reader)}".strip()
-    return Section("Going wrong", groups, if_empty, caveat)
+    caveats = [_count_late_work(reader), count_late(reader.actions).age_text, _describe_unreviewed(reader)]
+    return Section("Going wrong", groups, if_empty, " ".join(filter(None, caveats)))
+
+
+def _count_late_work(reader: Reader) -> str:
+    if others := len(reader.other_late_items):
+        return f"{reader.tracker.count_text} for this board, including {others} under “We promised”."
+    return f"{reader.tracker.count_text} for this board." if reader.late_action_keys else ""
 
 
 def _describe_unreviewed(reader: Reader) -> str:
@@ -46,22 +50,23 @@ def _describe_unreviewed(reader: Reader) -> str:
     return f"{count} {pluralize(count, 'update is,updates are')} waiting for review, and not shown here."
 
 
-def _list_actions(reader: Reader, actions: list[ActionProgress]) -> Group:
+def _list_actions(reader: Reader) -> Group:
     """Put red actions first, and then the longest late."""
-    concerns = [
-        progress
-        for progress in actions
-        if progress.is_outstanding and (progress.is_late or progress.status == Status.RED)
-    ]
+    concerns = [progress for progress in reader.actions if _is_concern(reader, progress)]
     concerns.sort(key=lambda progress: (progress.status != Status.RED, progress.promised_on))
     lines = [_describe_action(reader, progress) for progress in concerns]
     if_empty = "No action is red or late." if reader.plans else "This board has no plan in force."
     return Group("Red or late actions", lines, 6, if_empty)
 
 
+def _is_concern(reader: Reader, progress: ActionProgress) -> bool:
+    is_red = progress.is_outstanding and progress.status == Status.RED
+    return is_red or progress.action.key in reader.late_action_keys
+
+
 def _describe_action(reader: Reader, progress: ActionProgress) -> Line:
     action = progress.action
-    timing = describe_days_late(progress.promised_on, reader.today) if progress.is_late else f"due {progress.due_text}"
+    days_late = (reader.today - progress.promised_on).days
     context = f"{action.priority.year}."
     if progress.is_late and progress.due_on != progress.promised_on:
         context += f" First due {format_date(progress.promised_on)}, now due {progress.due_text}."
@@ -72,27 +77,42 @@ def _describe_action(reader: Reader, progress: ActionProgress) -> Line:
         who=reader.describe_owner(action),
         context=context,
         detail=f"Update of {format_date(update.dated)}: {update.text}" if update else "",
-        status=f"{STATUSES[progress.status].label}, {timing}",
-        is_concern=True,
+        rating=progress.status_label,
+        colour=STATUSES[progress.status].colour,
+        status=describe_days_late(days_late) if progress.is_late else f"Due {progress.due_text}",
+        is_concern=progress.is_late,
         is_private=reader.is_private(action.priority.year.edition),
     )
 
 
-def _list_budgets(reader: Reader, budgets: list[BudgetLine]) -> Group:
-    """Put overspends first, and then the latest year."""
-    budgets = sorted(budgets, key=lambda budget: (budget.is_overspend, budget.spending_point.period), reverse=True)
-    lines = [
-        Line(
-            what=f"{budget.title}, {budget.period}",
-            url=_get_indicator_url(reader, budget.indicator),
-            detail=f"{budget.spending} against a budget of {budget.budget}",
-            status=f"Forecast: {budget.gap}" if budget.is_forecast else str(capfirst(budget.gap)),
-            is_concern=budget.is_overspend,
-            is_private=budget.is_private,
-        )
-        for budget in budgets
-    ]
-    return Group("Budget", lines, 2, "There is no budget with spending for the same year.")
+def _list_budgets(reader: Reader, budgets: list[BudgetLine], notes: list[BudgetNote]) -> Group:
+    """Put overspends first, latest year first, and then the spending that could not be compared."""
+    budgets = sorted(budgets, key=lambda budget: budget.spending_point.period, reverse=True)
+    lines = [_describe_budget_note(reader, note) for note in notes]
+    lines += [_describe_budget(reader, budget) for budget in budgets]
+    lines.sort(key=lambda line: not line.is_concern)
+    return Group("Budget", lines, 4, "There is no budget with spending to compare.")
+
+
+def _describe_budget(reader: Reader, budget: BudgetLine) -> Line:
+    return Line(
+        what=f"{budget.title}, {budget.period}",
+        url=_get_indicator_url(reader, budget.indicator),
+        detail=f"{budget.spending} against a budget of {budget.budget}",
+        status=f"Forecast: {budget.gap}" if budget.is_forecast else str(capfirst(budget.gap)),
+        is_concern=budget.is_overspend,
+        is_private=budget.is_private,
+    )
+
+
+def _describe_budget_note(reader: Reader, note: BudgetNote) -> Line:
+    return Line(
+        what=note.title,
+        url=_get_indicator_url(reader, note.indicator),
+        detail=note.reason,
+        status="Not compared",
+        is_private=note.is_private,
+    )
 
 
 def _list_targets(reader: Reader, scorecards: list[Scorecard]) -> Group:
@@ -136,18 +156,14 @@ def _list_risks(reader: Reader) -> Group:
             url=row.url,
             who=row.risk.owner.name,
             detail=row.risk.mitigation,
-            status=_describe_score(row),
-            is_concern=row.movement == "Rose",
+            rating=row.rating,
+            colour=row.level.colour,
+            status=row.direction,
             is_private=True,
         )
         for row in list_open_risks(plans)
     ]
     return Group(title, lines, 4, "No risk is open." if plans else "")
-
-
-def _describe_score(row: ScoredRisk) -> str:
-    text = f"Score {row.score} of 25, {row.movement.lower()}"
-    return text if row.previous_score in (None, row.score) else f"{text} from {row.previous_score}"
 
 
 def _list_waits() -> Group:
