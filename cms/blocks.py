@@ -108,7 +108,7 @@ class ForewordBlock(blocks.StructBlock):
 
     class Meta:
         icon = "user"
-        description = "A message from one person, with their portrait."
+        description = "A message from one person, with their portrait. Put a heading above it."
 
 
 class CoverPictureBlock(blocks.StructBlock):

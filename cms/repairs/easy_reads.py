@@ -28,7 +28,7 @@ def _read_link(page: StandardPage) -> dict[str, Any]:
     """An editor may have chosen the document in a draft that is not published yet."""
     draft = page.latest_revision.content if page.latest_revision else {}
     document_id = draft.get("version_of")
-    if page.version_of_id is None and Document._base_manager.filter(pk=document_id).exists():
+    if page.version_of_id is None and document_id and Document._base_manager.filter(pk=document_id).exists():
         return {"version_of": document_id, "is_easy_read": draft["is_easy_read"]}
     return {"version_of": page.version_of_id, "is_easy_read": page.is_easy_read}
 

@@ -134,7 +134,7 @@ def _delete_repeated_prices() -> None:
     for price in CostOption.objects.filter(amount=None, service__isnull=False).exclude(stated_as=""):
         if not price.is_unqualified or _select_open_requests().filter(key=f"price-{price.pk}").exists():
             continue
-        sessions = list(Schedule.objects.of_services(Service.objects.filter(pk=price.service_id)))
+        sessions = list(Schedule.objects.of_services(Service.objects.filter(pk__in=[price.service_id])))
         current = list_costs(sessions)
         if "" in current:
             continue

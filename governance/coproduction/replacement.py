@@ -1,9 +1,8 @@
 """Decide whether an officer may replace the answers that comments already have."""
 
 from governance.coproduction.comments import Comment
-from governance.core.ledger.actors import actor_reference
 from governance.core.ledger.serializers import subject_of
-from governance.models import FeedbackTheme, LedgerEntry, Person
+from governance.models import FeedbackTheme, LedgerEntry
 from signpost.errors import ErrorDetail
 
 ALREADY_ANSWERED = ErrorDetail(
@@ -22,19 +21,13 @@ def get_version(comments: list[Comment]) -> str:
     return ",".join(f"{answer.pk}:{_get_last_response(answer).seq}" for answer in list_answers(comments))
 
 
-def validate_replacement(
-    *, comments: list[Comment], theme: FeedbackTheme | None, replaces: str, by: Person
-) -> list[str]:
+def validate_replacement(*, comments: list[Comment], theme: FeedbackTheme | None, replaces: str) -> list[str]:
     """Check that giving the comments `theme`, or a new answer, takes away no answer unseen.
 
-    An officer can correct their own answer to the same comments. Otherwise `replaces` must be the current version.
+    `replaces` is the version of the answers that the officer saw.
     """
     replaced = [answer for answer in list_answers(comments) if answer != theme]
     if not replaced or replaces == get_version(comments):
-        return []
-    answer = replaced[0]
-    is_only_answer = all(comment.answers == [answer] for comment in comments)
-    if is_only_answer and _get_last_response(answer).actor == actor_reference(by):
         return []
     return [ALREADY_ANSWERED]
 

@@ -41,6 +41,7 @@ def add_to_draft(*, edition: Edition, key: str, by: Any) -> None:
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
         raise_if_errors(validate_draft(edition=edition, user=by))
         offer = _get_offer(list_draft_offers(edition, by), key)
+        assert edition.page is not None  # validated
         draft = edition.page.specific.get_latest_revision_as_object()
         draft.body.append(("heading", "Our priorities"))
         draft.body.append(("priorities", [asdict(priority) for priority in offer.priorities]))
@@ -50,7 +51,7 @@ def add_to_draft(*, edition: Edition, key: str, by: Any) -> None:
 def validate_draft(*, edition: Edition, user: Any) -> list[str]:
     if edition.document.kind != Document.Kind.STRATEGY or edition.state != EditionState.DRAFTING:
         return [ErrorDetail("Priorities can only be added to a draft strategy.", code="edition_not_draft")]
-    if not edition.page.specific.permissions_for_user(user).can_edit():
+    if edition.page is None or not edition.page.specific.permissions_for_user(user).can_edit():
         return [ErrorDetail("You cannot edit this draft.", code="not_editor")]
     return [_HAS_PRIORITIES] if list_draft_priorities(edition) else []
 

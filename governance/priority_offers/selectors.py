@@ -107,11 +107,13 @@ def _read_text(edition: Edition) -> list[Priority]:
         return [Priority(priority.title, priority.description) for priority in plans.priorities(year)]
     if pin:
         return list_priorities(pin)
-    return list_draft_priorities(edition) if edition.page else []
+    return list_draft_priorities(edition)
 
 
 def list_draft_priorities(edition: Edition) -> list[Priority]:
     """Return the titled items of the priorities blocks in the latest draft, unredacted."""
+    if edition.page is None:
+        return []
     page = edition.page.specific.get_latest_revision_as_object()
     blocks = [block for stream in page.pinned_streams() for block in stream if block.block_type == "priorities"]
     items = [item for block in blocks for item in block.value]

@@ -2,8 +2,8 @@
 
 from django.utils import timezone
 
-from governance.models import BoardReport
-from governance.plan.risks.permissions import can_board_read_risks
+from governance.models import BoardReport, Person
+from governance.plan.risks.permissions import can_board_read_risks, can_read_risks
 from governance.plan.risks.selectors import ScoredRisk, list_open_risks, list_round_risks
 from governance.reports.selectors import Scope
 from signpost.dates import format_date
@@ -32,3 +32,11 @@ def build_section(report: BoardReport, scope: Scope) -> list[Part]:
 def _list_cells(row: ScoredRisk) -> tuple[str, ...]:
     score = ColouredText(row.rating, row.level.colour.name)
     return (row.risk.description, score, row.direction, row.risk.mitigation)
+
+
+def are_left_out(report: BoardReport, person: Person | None) -> bool:
+    """Return whether the person can read risks of the report's plan that its annex cannot include."""
+    plan = report.plan
+    if report.kind != BoardReport.Kind.HIGHLIGHT or plan is None or not can_read_risks(person, plan):
+        return False
+    return bool(list_open_risks([plan])) and not can_board_read_risks(report.body, plan)

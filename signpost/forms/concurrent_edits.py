@@ -17,6 +17,8 @@ SEEN = "seen"
 CONFLICT_CODE = "edit_conflict"
 # In `seen`, this sets the labels of what was only shown apart from the names of inputs.
 _SHOWN = "="
+# A longer value is easier to read in its field than in a message.
+_SHORT_VALUE = 60
 
 
 def edits_stored_values(data: Mapping[str, Any]) -> bool:
@@ -134,8 +136,13 @@ class ConcurrentEditsMixin(forms.BaseForm):
         sentences = [f"Nothing was saved, because {labels} changed after you opened the page."]
         for form in redrawing.list_forms(self):
             for bound in list_guarded_fields(form):
-                if has_changed(bound, seen) and redrawing.keeps_input(bound, seen):
-                    text = describe(bound, get_stored(bound))
+                if not has_changed(bound, seen):
+                    continue
+                text = describe(bound, get_stored(bound))
+                if not redrawing.keeps_input(bound, seen):
+                    if 0 < len(text) <= _SHORT_VALUE:
+                        sentences.append(f"“{capfirst(bound.label)}” is now “{text}”.")
+                else:
                     saved = f"The saved value is now “{text}”." if text else "The saved value is now blank."
                     if form is self and not bound.is_hidden:
                         yield bound.name, f"{saved} Save again to replace it with yours."

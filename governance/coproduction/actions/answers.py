@@ -52,7 +52,7 @@ def answer_comments(
     with chain.write_transaction():
         raise_if_errors(validate_document_lead(edition.document, by))
         comments = _select(edition, keys) if keys or theme is None else []
-        raise_if_errors(replacement.validate_replacement(comments=comments, theme=theme, replaces=replaces, by=by))
+        raise_if_errors(replacement.validate_replacement(comments=comments, theme=theme, replaces=replaces))
         theme = theme or _find_answer_to_correct(comments)
         _drop_other_answers(comments, theme, by)
         row = _get_theme(edition, theme)

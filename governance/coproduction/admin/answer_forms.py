@@ -11,7 +11,6 @@ from governance.coproduction.admin.forms import offer_sections_and_actions, say_
 from governance.coproduction.comments import Comment, Source
 from governance.coproduction.consultations.selectors import list_unsent
 from governance.models import Consultation, Edition, FeedbackTheme
-from governance.ui.base import get_current_person
 from governance.ui.base_forms import BaseActionForm, PrefilledForm
 from governance.ui.fields import DayInput, PlanActionField, add_errors, set_queryset, textarea
 
@@ -118,10 +117,8 @@ class SelectedCommentsForm(BaseActionForm):
     def clean(self) -> dict[str, Any]:
         super().clean()
         data = self.cleaned_data
-        by = get_current_person(self.request)
-        assert by is not None  # the view refuses a POST without a person
         if replacement.validate_replacement(
-            comments=self.comments, theme=data.get("theme"), replaces=data.get("replaces", ""), by=by
+            comments=self.comments, theme=data.get("theme"), replaces=data.get("replaces", "")
         ):
             error = forms.ValidationError(replacement.ALREADY_ANSWERED, code=replacement.ALREADY_ANSWERED.code)
             self.reject_once("replaces", replacement.get_version(self.comments), error)

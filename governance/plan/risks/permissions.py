@@ -1,5 +1,6 @@
 """Permission checks for reading and changing a plan's risks."""
 
+from django.contrib.auth.backends import ModelBackend
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
@@ -7,6 +8,7 @@ from governance.core import permissions
 from governance.core.ledger.actors import Actor
 from governance.models import Appointment, Body, Person, PlanYear, Post, Risk
 from governance.plan.rounds.permissions import list_note_boards
+from governance.privacy.redaction.permissions import READ_ALL
 from signpost.errors import ErrorDetail
 
 
@@ -25,7 +27,7 @@ def can_read_risks(person: Person | None, plan: PlanYear) -> bool:
 def can_board_read_risks(body: Body, plan: PlanYear) -> bool:
     """Return whether everyone who gets the body's exempt papers, as a member or an officer, may read the plan's risks.
 
-    Statutory officers and auditors are not counted, because they read every board's private records.
+    Auditors read every exempt paper, so they count. Statutory officers do not: they can already search the risks.
     """
     if plan.edition.document.overseen_by_id != body.pk:
         return False
@@ -33,7 +35,10 @@ def can_board_read_risks(body: Body, plan: PlanYear) -> bool:
     post_holders = Appointment.objects.on(today).filter(body=body).values("person")
     acting_clerks = [user_id for user_id, body_id in permissions.get_acting_clerks(today) if body_id == body.pk]
     officers = Person.objects.filter(Q(pk__in=post_holders) | Q(user__in=acting_clerks))
-    return all(can_read_risks(officer, plan) for officer in officers)
+    if not all(can_read_risks(officer, plan) for officer in officers):
+        return False
+    auditors = ModelBackend().with_perm(READ_ALL, include_superusers=False)
+    return all(can_read_risks(Person.objects.filter(user=auditor.pk).first(), plan) for auditor in auditors)
 
 
 def validate_risk_officer(*, year: PlanYear, by: Actor) -> list[str]:

@@ -214,7 +214,7 @@ def get_type(field: ListingField) -> Any:
         case "choice":
             return Annotated[Text, one_of(field.choices)]
         case "choices":
-            check = one_of(field.choices).func
+            check: Any = one_of(field.choices).func
             return Annotated[Texts, AfterValidator(lambda texts: list(dict.fromkeys(map(check, texts))))]
         case "integer":
             return Annotated[int | None, Field(ge=field.limits[0], le=field.limits[1]), _AS_NUMBER, _OPTIONAL]

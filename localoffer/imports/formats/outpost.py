@@ -139,7 +139,7 @@ class _Mapper(Mapper):
         rule |= {"freq": FREQUENCIES.get(freq.casefold(), freq), "until": until and until.isoformat()}
         repeats = any(row.has(name) for name in ("freq", "byday", "bymonthday", "until", "count"))
         if not (first or rule["byday"] or rule["bymonthday"]):
-            if rule["freq"].upper() == Frequency.MONTHLY:
+            if str(rule["freq"]).upper() == Frequency.MONTHLY:
                 unreadable = unreadable or ["freq"]  # nothing says which week of the month
             rule["byday"] = weekday
         if not (first or freq or rule["bymonthday"]) and str(rule["byday"])[:1].isalpha():
@@ -165,7 +165,7 @@ class _Mapper(Mapper):
         return {"oruk_id": self.part_id(cost), **cost.pick("option", "amount"), "amount_description": cost.cost_type}
 
     def contact(self, contact: records.Contact) -> Values:
-        values = {"oruk_id": self.part_id(contact)} | contact.pick("name", "title", "email", "phone")
+        values: Values = {"oruk_id": self.part_id(contact)} | contact.pick("name", "title", "email", "phone")
         if is_personal_name(contact.name):
             values["is_personal"] = True  # being visible in Outpost is not evidence of consent
         return values

@@ -106,7 +106,7 @@ def _read_ages(row: _School) -> Values:
 
 
 def _read_facts(row: _School, ages: Values) -> Values:
-    urn = columns.parse_number(row.sent.get("URN"))
+    urn = columns.parse_number(row.sent.get("URN", ""))
     code = columns.get_type_code(row.sent)
     if not urn:
         raise InvalidRowError("URN", "is not a number", code="wrong_type")
@@ -175,7 +175,7 @@ def _read_needs(row: _School) -> list[str]:
 
 
 def _read_base(row: _School) -> Values:
-    stated = heading_key(row.sent.get("TypeOfResourcedProvision"))
+    stated = heading_key(row.sent.get("TypeOfResourcedProvision", ""))
     if stated not in BASES:
         if stated not in BLANK:
             row.keep("TypeOfResourcedProvision", "is not a known type of base")

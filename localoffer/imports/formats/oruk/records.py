@@ -143,7 +143,7 @@ class Schedule(Part, Rule):
     time_check: _TimeCheck | None = None
     source_words: Annotated[Text, Field(alias=SOURCE_WORDS)]
     other_cells: Annotated[Items[_Cell], Field(alias=OTHER_CELLS)]
-    details: _SessionDetails | None = Field(None, alias=DETAILS_KEY)
+    details: Annotated[_SessionDetails | None, Field(alias=DETAILS_KEY)] = None
 
 
 class Holiday(Part):
@@ -335,5 +335,5 @@ def _add_plain_fields(base: type[Record], path: list[str], **groups: Any) -> Any
     """Return a record with `groups`, and the listing fields at `path` that `base` does not declare."""
     fields = {field.api_path[-1]: get_type(field) for field in API_FIELDS if field.api_path[:-1] == path}
     fields = {name: type_ for name, type_ in fields.items() if name not in base.model_fields}
-    fields |= {name: Group[group] for name, group in groups.items()}
+    fields |= {name: Group[group] for name, group in groups.items()}  # type: ignore[misc, valid-type]
     return create_model(base.__name__, __base__=base, **fields)

@@ -46,10 +46,13 @@ def accept_warning(response):
     return {"replaces": form["replaces"].value()}
 
 
-def test_going_back_and_saving_again_corrects_the_answer(lead, edition, keys, save):
+def test_going_back_and_saving_again_corrects_the_answer_after_a_warning(lead, edition, keys, save):
     save(lead, keys, NO)
 
-    assert save(lead, keys, NO | {"response": "There is no money."}).status_code == 302
+    corrected = NO | {"response": "There is no money."}
+    refused = save(lead, keys, corrected)
+
+    assert save(lead, keys, corrected | accept_warning(refused)).status_code == 302
 
     assert list_public(edition) == ["There is no money."]
     assert edition.feedback_themes.count() == 1

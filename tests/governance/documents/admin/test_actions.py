@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 from django.contrib.auth import get_user_model
+from django.urls import reverse
 from django.utils import timezone
 
 from governance.approvals.actions import submit
@@ -40,9 +41,19 @@ def test_an_edition_is_submitted_in_private_and_opened_later(board_lead, send_bo
     assert submission.access == "open"
 
 
+def test_submitting_a_draft_that_a_colleague_has_submitted_gives_back_the_typed_text(submission, edition, board_lead):
+    url = reverse("governance_admin:edition-submit", args=[edition.pk])
+
+    refused = board_lead.post(url, {"recommendation": "That it be praised."})
+
+    assert refused.status_code == 422
+    assert "That it be praised." in refused.text
+    assert f'action="{url}"' not in refused.text
+
+
 @pytest.mark.slow
 def test_edit_document_and_edition_details(send_board, wellbeing, submission, edition, board_lead):
-    said = {"title": edition.title, "period": "2026 to 2029", "period_ends": "2029-12-31"}
+    said = {"title": edition.title, "period": edition.period, "period_ends": "2029-12-31"}
     submit_action(board_lead, "edition", edition, "edit", **said)
     renamed = board_lead.post(action_url("edition", edition, "edit"), said | {"title": "Another name"})
     submit_action(
@@ -51,7 +62,7 @@ def test_edit_document_and_edition_details(send_board, wellbeing, submission, ed
 
     edition.refresh_from_db()
     assert "The title cannot be changed" in officers.text(renamed)
-    assert (edition.period, edition.period_ends.isoformat()) == ("2026 to 2029", "2029-12-31")
+    assert (edition.period, edition.period_ends.isoformat()) == (said["period"], "2029-12-31")
     assert (edition.document.title, edition.document.overseen_by) == ("The SEND Strategy", wellbeing.body)
     submit.return_to_draft(edition=edition, reason="It is theirs now.", by=wellbeing.lead)
 

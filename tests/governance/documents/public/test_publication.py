@@ -13,6 +13,7 @@ from wagtail.images.models import Image
 from governance.documents import exports, snapshot_format, text_diff
 from governance.documents.actions import editions, snapshots
 from governance.documents.selectors import public_edition
+from governance.exceptions import ActionError
 from signpost.exports.formats import FORMATS
 from signpost.exports.letterhead import Letterhead
 from tests.errors import raises_code
@@ -128,5 +129,5 @@ def test_the_pdf_has_a_cover_in_the_councils_colour_and_contents_with_page_numbe
 
 
 def test_the_period_on_an_approved_cover_cannot_be_changed(cast, in_force):
-    with raises_code("period_locked"):
+    with raises_code(ActionError, "period_locked"):
         editions.amend_edition(edition=in_force, title=in_force.title, period="2026 to 2040", by=cast.lead)

@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+from django.contrib.auth.models import Group
 from django.utils import timezone
 
 from governance.bodies.actions import appointments
@@ -10,7 +11,7 @@ from governance.models import BoardReport, Paper, Post
 from governance.plan.risks.actions import add_risk, edit_risk
 from governance.plan.rounds.actions import rounds
 from governance.privacy.redaction import report_files
-from governance.reports import actions, annex, highlight
+from governance.reports import actions, annex, highlight, risks
 from signpost.exports.outline import as_text
 from tests.governance.plan.risks.support import DESCRIPTION, open_round
 from tests.governance.privacy.support import erase_row
@@ -45,6 +46,17 @@ def test_a_report_on_a_round_has_that_rounds_scores(cast, plan, risk):
     edit_risk(risk=risk, likelihood=5, by=BY)
 
     assert f"{DESCRIPTION}: Medium: 12 of 25" in read_annex(write(cast, plan, round=round))
+
+
+def test_they_are_left_out_while_an_auditor_could_read_the_annex(cast, plan, risk, django_user_model):
+    report = write(cast, plan)
+    assert DESCRIPTION in read_annex(report)
+
+    auditor = django_user_model.objects.create_user(email="auditor@example.org")
+    auditor.groups.add(Group.objects.get(name="Auditor"))
+
+    assert not read_annex(report)
+    assert risks.are_left_out(report, cast.lead)
 
 
 def test_they_are_left_out_if_any_reader_may_not_read_them(cast, plan, risk):

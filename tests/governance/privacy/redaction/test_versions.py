@@ -34,6 +34,7 @@ from tests.factories.files import pdf
 from tests.governance.support import approval_rounds, plans, public_pages
 from tests.governance.support.database_dump import rows_containing
 from tests.governance.support.officers import signed_in
+from tests.governance.support.public_pages import history_url
 
 pytestmark = pytest.mark.django_db
 
@@ -294,7 +295,7 @@ def test_a_cleaned_text_stays_in_force(part, client, send_board, monitoring, era
 
     assert_erased()
     assert approval_status.public_pin(second.edition).html == second.html
-    assert "a version has been withheld" in client.get(second.edition.get_absolute_url()).text
+    assert "a version has been withheld" in client.get(history_url(second.edition)).text
 
 
 def test_a_hold_on_any_version_blocks_erasure(send_board, monitoring, redact, erase_row):
