@@ -18,6 +18,7 @@ class GovernanceActionView(ActionView):
 
     form_class: type[Any] = BaseActionForm
     template_name = "governance/admin/ui/form.html"
+    refusal_template_name = template_name
     header_icon = "clipboard-list"
 
     def user_has_permission(self, permission: str) -> bool:

@@ -9,6 +9,7 @@ from django import forms
 from django.db.models import Model, QuerySet
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
+from django.template.response import TemplateResponse
 from django.urls import reverse
 from django.views.generic import FormView
 from wagtail.admin import messages
@@ -29,6 +30,11 @@ def build_breadcrumbs(title: str, *crumbs: Crumb) -> list[dict[str, str]]:
     return [{"label": label, "url": url} for label, url in trail]
 
 
+def _add_errors(form: forms.BaseForm, reasons: list[str]) -> None:
+    for reason, code in zip(reasons, error_codes(reasons), strict=True):
+        form.add_error(None, forms.ValidationError(reason, code=code))
+
+
 class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
     """Validate a form, call an action, and then show its errors, or give a message and redirect.
 
@@ -44,6 +50,8 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
     # With no fields, the screen is a plain confirmation.
     form_class: type[Any] = forms.Form
     template_name = "signpost/screens/action.html"
+    # Shown for a POST that has blocking errors, because a screen's own template and context may assume there are none.
+    refusal_template_name = template_name
     # Set these two with `staticmethod()`. The validator takes `by` and the record, and returns the blocking errors.
     action: Callable[..., Any]
     validator: Callable[..., list[str]] | None = None
@@ -129,14 +137,15 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
     def post(self, *args: Any, **kwargs: Any) -> HttpResponse:
         form = self.get_form()
         if self.blocking_errors:
-            return self._refuse(form, self.blocking_errors)
+            return self._show_blocking_errors(form)
         return self.form_valid(form) if form.is_valid() else self.form_invalid(form)
 
     def form_valid(self, form: Any) -> HttpResponse:
         try:
             self.result = self.submit(form)
         except BaseActionError as error:
-            return self._refuse(form, error.reasons)
+            _add_errors(form, error.reasons)
+            return self.form_invalid(form)
         except forms.ValidationError as error:
             form.add_error(None, error)
             return self.form_invalid(form)
@@ -147,10 +156,12 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
     def form_invalid(self, form: forms.BaseForm) -> HttpResponse:
         return self.render_to_response(self.get_context_data(form=form), status=HTTPStatus.UNPROCESSABLE_ENTITY)
 
-    def _refuse(self, form: forms.BaseForm, reasons: list[str]) -> HttpResponse:
-        for reason, code in zip(reasons, error_codes(reasons), strict=True):
-            form.add_error(None, forms.ValidationError(reason, code=code))
-        return self.form_invalid(form)
+    def _show_blocking_errors(self, form: forms.BaseForm) -> HttpResponse:
+        _add_errors(form, self.blocking_errors)
+        context = ActionView.get_context_data(self, form=form)
+        return TemplateResponse(
+            self.request, self.refusal_template_name, context, status=HTTPStatus.UNPROCESSABLE_ENTITY
+        )
 
     def get_page_title(self) -> str:
         return self._name_object(self.page_title)

@@ -57,8 +57,6 @@ class SubmitView(GovernanceActionView):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         edition = self.object
-        if self.blocking_errors:
-            return super().get_context_data(edition=edition, **kwargs)
         return super().get_context_data(
             edition=edition,
             tasks=list_tasks(EditionFacts(edition, self.request))[:-1],

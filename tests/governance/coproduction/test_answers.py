@@ -218,7 +218,7 @@ def test_a_published_answer_stays_public_for_a_reviewer_unless_it_is_reworded(ca
 def test_a_reviewers_comment_cannot_be_pasted_anywhere(cast, edition, review, answer, pasted):
     theme = answer()
     for paste in (
-        lambda: answer(title=pasted),
+        lambda: answer(title=pasted, theme=theme),
         lambda: answers.publish_answer(theme=theme, you_said=pasted, by=cast.lead),
         lambda: actions.save_theme(edition=edition, title="Days", you_said=pasted, by=cast.lead),
         lambda: actions.respond_to_theme(theme=theme, response_type="will_not", response=pasted, by=cast.lead),

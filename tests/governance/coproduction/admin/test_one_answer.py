@@ -31,6 +31,14 @@ def save(edition):
     return post
 
 
+@pytest.fixture
+def replace(save):
+    def post_twice(client, keys, data):
+        return save(client, keys, data | accept_warning(save(client, keys, data)))
+
+    return post_twice
+
+
 def list_responses(edition):
     return [[answer.response for answer in comment.answers] for comment in list_comments(edition)]
 
@@ -46,19 +54,16 @@ def accept_warning(response):
     return {"replaces": form["replaces"].value()}
 
 
-def test_going_back_and_saving_again_corrects_the_answer_after_a_warning(lead, edition, keys, save):
+def test_going_back_and_saving_again_corrects_the_answer_after_a_warning(lead, edition, keys, save, replace):
     save(lead, keys, NO)
 
-    corrected = NO | {"response": "There is no money."}
-    refused = save(lead, keys, corrected)
-
-    assert save(lead, keys, corrected | accept_warning(refused)).status_code == 302
+    assert replace(lead, keys, NO | {"response": "There is no money."}).status_code == 302
 
     assert list_public(edition) == ["There is no money."]
     assert edition.feedback_themes.count() == 1
 
 
-def test_a_second_officer_sees_the_first_answer_before_replacing_it(cast, lead, edition, keys, save):
+def test_a_second_officer_sees_the_first_answer_before_replacing_it(cast, lead, edition, keys, save, replace):
     appointments.appoint(
         person=cast.clerk,
         post=Post.LEAD_OFFICER,
@@ -77,7 +82,7 @@ def test_a_second_officer_sees_the_first_answer_before_replacing_it(cast, lead, 
     with raises_code(ActionError, "already_answered"):
         answers.answer_comments(edition=edition, keys=keys, by=cast.clerk, **YES)
 
-    save(lead, keys, NO | {"response": "Not this year."})
+    replace(lead, keys, NO | {"response": "Not this year."})
     refused_again = save(colleague, keys, YES | accept_warning(refused))
     save(colleague, keys, YES | accept_warning(refused_again))
 
@@ -85,19 +90,19 @@ def test_a_second_officer_sees_the_first_answer_before_replacing_it(cast, lead, 
     assert NO["response"] in lead.get(reverse("governance_admin:ledger-entries")).text
 
 
-def test_a_shared_answer_stays_as_it_is_for_the_other_comments(lead, edition, keys, save):
+def test_a_shared_answer_stays_as_it_is_for_the_other_comments(lead, edition, keys, save, replace):
     save(lead, keys, NO)
 
-    save(lead, keys[:1], YES)
+    replace(lead, keys[:1], YES)
 
     assert sorted(list_responses(edition)) == [[NO["response"]], [YES["response"]]]
 
 
-def test_choosing_an_earlier_answer_removes_the_one_that_it_replaces(lead, edition, keys, save):
+def test_choosing_an_earlier_answer_removes_the_one_that_it_replaces(lead, edition, keys, save, replace):
     save(lead, keys[:1], NO)
     save(lead, keys[1:], YES)
 
-    save(lead, keys[:1], {"theme": edition.feedback_themes.last().pk})
+    replace(lead, keys[:1], {"theme": edition.feedback_themes.last().pk})
 
     assert list_responses(edition) == [[YES["response"]]] * 2
     assert list_public(edition) == [YES["response"]]
