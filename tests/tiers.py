@@ -17,6 +17,7 @@ EVERYDAY = (
     "tests/cms/alerts/",
     "tests/cms/bootstrap/test_branding.py",
     "tests/cms/demo/test_dates.py",
+    "tests/cms/translations/test_versions.py",
     "tests/cms/find/test_local_offer.py",
     "tests/cms/home/",
     "tests/cms/integrations/test_decision_search.py",
