@@ -149,7 +149,8 @@ def _open_as_each(url, clients, follow):
 
 
 def is_adding(response):
-    instance = getattr(get_form(response), "instance", None)
+    form = get_form(response) or getattr(response, "context_data", {}).get("form")
+    instance = getattr(form, "instance", None)
     return instance is not None and instance._state.adding
 
 

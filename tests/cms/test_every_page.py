@@ -35,18 +35,19 @@ def test_every_linked_page(demonstration, client):
 def _list_private_texts():
     """Return the demo's risks, private notes and unpublished forecasts, and a private figure that this adds."""
     indicator = Indicator(slug="tribunal-costs", title="Cost of tribunal appeals", unit="pounds", is_public=False)
-    forecast = Reading.objects.get(is_private=True)
-    figure = Reading.objects.filter(indicator=forecast.indicator, kind=Reading.Kind.ACTUAL).last()
+    forecasts = list(Reading.objects.filter(is_private=True).order_by("pk"))
+    figure = Reading.objects.filter(indicator=forecasts[0].indicator, kind=Reading.Kind.ACTUAL).last()
     figure.pk = None
     figure.indicator = save_indicator(indicator=indicator, by=BY)
     figure.value = 731_942
     figure.save()
-    figures = [f"{value:{style}}" for value in (int(forecast.value), 731_942) for style in ("d", ",d")]
+    values = [*(int(forecast.value) for forecast in forecasts), 731_942]
+    figures = [f"{value:{style}}" for value in values for style in ("d", ",d")]
     risks = [text for risk in Risk.objects.all() for text in (risk.description, risk.mitigation)]
     notes = [update.private_note for update in SubmittedUpdate.objects.exclude(private_note="")]
     assert risks
     assert notes
-    return [indicator.title, *figures, "£6.5m", *risks, *notes]
+    return [indicator.title, *figures, "£6.5m", "£18m", *risks, *notes]
 
 
 def _find_leaks(response, private_texts):

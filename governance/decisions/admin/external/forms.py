@@ -8,6 +8,7 @@ from governance.decisions.conditions.admin.forms import AgendaItemField
 from governance.meetings.actions import external as external_meetings
 from governance.meetings.admin.agenda.decision_forms import ConditionFormSet, ConditionsMixin
 from governance.meetings.imports import matches
+from governance.meetings.minutes.actions.minutes import get_signed_file_id
 from governance.models import AgendaItem, Body, Decision, Edition, Meeting, Submission
 from governance.rules import approval_routes, attendance
 from governance.states import Outcome
@@ -68,6 +69,7 @@ class MinutesLinkForm(BaseActionForm):
 
     def configure(self, about: Meeting) -> None:
         self.initial["address"] = about.official_record_url
+        self.also_shown = {"copy of the minutes": get_signed_file_id(about)}
 
 
 class CorrectMinutesLinkForm(MinutesLinkForm, BaseCorrectionForm):

@@ -191,6 +191,11 @@ def _validate_corrected_text(minutes: Minutes, text: str, correction: str, signe
     return errors + _validate_no_disclosure(minutes.meeting, text) + _validate_file_intact(signed)
 
 
+def get_signed_file_id(meeting: Meeting) -> int | None:
+    minutes = latest(meeting)
+    return minutes.signed_id if minutes else None
+
+
 def file_official_record(*, meeting: Meeting, by: Person, address: str = "", signed: KeptFile | None = None) -> Meeting:
     """Store the URL or signed minutes for a body whose official record is held elsewhere."""
     with chain.write_transaction():

@@ -23,6 +23,7 @@ class OfficialRecordForm(BaseActionForm):
 
     def configure(self, about: Meeting) -> None:
         self.initial.setdefault("address", about.official_record_url)
+        self.also_shown = {"signed minutes": minutes_actions.get_signed_file_id(about)}
 
 
 class MinutesForm(NotesForm):
