@@ -176,7 +176,11 @@ class GovernedPage(Page):
         A live block contributes its settings. The values it shows are stored with the snapshot's HTML and files, so
         that new data does not make a locked draft count as altered.
         """
-        return {name: self._pinned_value(name) for name in self.pinned_fields}
+        return {name: self._pinned_value(name) for name in self._list_stored_fields()}
+
+    def _list_stored_fields(self) -> list[str]:
+        """Leave out an empty cover, so that a text has the same snapshot as one that predates covers."""
+        return [name for name in self.pinned_fields if name != "cover" or getattr(self, name)]
 
     def _pinned_value(self, name: str) -> Any:
         field = self._meta.get_field(name)
@@ -205,9 +209,7 @@ class GovernedPage(Page):
         return snapshot_html.insert_images(self.readable_html(), sources)
 
     def _render(self) -> tuple[str, dict[str, bytes]]:
-        # An empty cover adds no line, so that a text has the same HTML as in snapshots that predate covers.
-        unwritten = ("title",) if getattr(self, "cover", None) else ("title", "cover")
-        parts = (self._readable(name) for name in self.pinned_fields if name not in unwritten)
+        parts = (self._readable(name) for name in self._list_stored_fields() if name != "title")
         return snapshot_html.extract_images("\n".join(parts))
 
     def _images(self) -> list[serializers.Attachment]:

@@ -67,7 +67,7 @@ def choices():
         PillowImage.new("RGB", (4, 3), colour).save(file, "PNG")
         images.append(Image.objects.create(title="Kites", file=ImageFile(file, f"{colour}.png")).pk)
     files = [approval_rounds.document(data=data).pk for data in (b"one", b"two")]
-    return CHOICES | {"image": images, "attachment": files}
+    return CHOICES | {"image": images, "portrait": images, "attachment": files}
 
 
 def make_samples(choices):
@@ -95,6 +95,8 @@ def make_samples(choices):
         "video": link,
         "easy_read": [{"image": image, "text": "We listen"}, {"image": image, "text": "We help"}],
         "priorities": [{"title": "Early", "text": "Help sooner"}, {"title": "Local", "text": "Help nearer"}],
+        "key_figures": [{"figure": "3,100", "text": "children wait"}, {"figure": "1 in 5", "text": "need help"}],
+        "foreword": {"text": RICH, "name": "The chair", "role": "Parent carer", "portrait": image},
         "shared_contact": {"name": "SEND team", "details": {"phone": "01632 960001", "url": link["url"]}},
         "listings_by_topic": {**link, "listings": [{**link, "summary": "A club"}]},
         "indicator_chart": {

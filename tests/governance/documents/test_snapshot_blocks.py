@@ -246,7 +246,7 @@ def test_a_long_document_has_a_contents_list(client, send_board, wellbeing, rout
 
     page = BeautifulSoup(client.get(draft.get_absolute_url()).content, "html.parser")
 
-    links = page.select(".contents-list a")
+    links = page.select(".publication__unfolded a")
     assert [link.text for link in links] == [page.select_one(link["href"]).text for link in links] == headings[:listed]
 
 

@@ -90,7 +90,7 @@ def test_a_changed_action_shows_as_a_change_to_the_draft(cast, plan):
 def test_an_edition_without_a_plan_year_snapshots_its_page_alone(cast, plan):
     edition = editions.begin_edition(document=plan.year.edition.document, title="Old", period="2020", by=cast.lead)
 
-    assert set(edition.page.specific.pinned_content()) == {"title", "summary", "cover", "body"}
+    assert set(edition.page.specific.pinned_content()) == {"title", "summary", "body"}
 
 
 def test_a_withdrawn_year_continues_in_a_new_edition(cast, plan):

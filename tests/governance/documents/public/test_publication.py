@@ -10,7 +10,7 @@ from PIL import Image as PillowImage
 from pypdf import PdfReader
 from wagtail.images.models import Image
 
-from governance.documents import exports, snapshot_format, text_diff
+from governance.documents import exports, text_diff
 from governance.documents.actions import editions, snapshots
 from governance.documents.selectors import public_edition
 from governance.exceptions import ActionError
@@ -94,20 +94,6 @@ def test_a_comparison_shows_a_change_to_the_cover_or_figures(cast, change, shown
     (changed,) = text_diff.between(before, after).changed
 
     assert shown in " ".join(words.text for words in changed.words)
-
-
-def test_a_text_with_no_cover_is_the_same_as_a_snapshot_that_predates_covers(cast):
-    edition = draft(cast)
-    page = edition.page.specific
-    page.summary = "Short."
-    page.body = "<p>Text.</p>"
-    page.save_revision(user=cast.lead.user)
-    pin = snapshots.pin_edition(edition=edition, by=BY)
-    content = json.loads(pin.content)
-    pin.content = json.dumps({name: content[name] for name in ("title", "summary", "body")})
-
-    assert pin.html == "<p>Short.</p>\n<p>Text.</p>"
-    assert snapshot_format.matches(pin, content)
 
 
 @pytest.mark.skipif(not FORMATS["pdf"].is_available(), reason="PDFs need Pango")

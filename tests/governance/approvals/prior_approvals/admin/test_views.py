@@ -54,7 +54,7 @@ def test_a_document_is_added_returned_corrected_and_published(cast, lead, clerk,
 
     act(clerk, "accept", is_checked="on")
     approval = PriorApproval.objects.last()
-    assert "Read the strategy" in client.get(document_url).text
+    assert "Download the document" in client.get(document_url).text
     page = client.get(approval.edition.get_absolute_url()).text + client.get(history_url(approval.edition)).text
     assert "approved by Full Council" in page
     assert "before this record began" in page
