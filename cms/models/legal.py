@@ -69,7 +69,7 @@ class LegalSettings(BaseGenericSetting):
         return page is not None and any(block["type"] == BLOCK_NAME for block in page.body.raw_data)
 
     def describe_problem(self) -> str:
-        """Return what the launch checklist should ask for, or "" if the page is complete."""
+        """Return what the set-up list should ask for, or "" if the page is complete."""
         missing = [name for name in self.needed_for_launch if not getattr(self, name)]
         if missing:
             labels = [str(self._meta.get_field(name).verbose_name) for name in missing]

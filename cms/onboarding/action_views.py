@@ -58,6 +58,7 @@ class BoardsView(InvitingView):
     page_title = "Set up boards and approval route"
     form_class = BoardsForm
     success_message = "The boards and the approval route have been created."
+    success_url = reverse_lazy("onboarding:launch")
 
     def get_blocking_errors(self) -> list[str]:
         return permissions.validate_board_set_up(self.by)

@@ -1,180 +1,214 @@
-"""The set-up checklist on a superuser's dashboard. Its second part is the launch checklist."""
+"""The set-up list, worked out from the site's content. It is too slow for the home page."""
 
-from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from django.urls import reverse
 from django.utils import timezone
-from wagtail.admin.ui.components import Component
 
 from cms.accounts.permissions import is_new_site
-from cms.models import SiteSettings
-from cms.onboarding import completion
+from cms.models import User
 from cms.onboarding.actions.officers import get_current_appointments
-from cms.onboarding.permissions import (
-    validate_adding_people,
-    validate_board_set_up,
-)
-from governance.approvals.prior_approvals.permissions import get_led_bodies
+from cms.onboarding.council.selectors import get_council_step
+from cms.onboarding.launch import get_launch_steps
+from cms.onboarding.permissions import is_lead_officer, validate_adding_people, validate_board_set_up
+from cms.onboarding.questions import Question
+from cms.onboarding.steps import Role, Step
+from cms.starter.files import read_outline_keys
+from cms.starter.permissions import can_manage as can_manage_pages
+from cms.starter.selectors import Progress, get_progress
+from governance.core.permissions import PERMISSION
 from governance.documents.approval_status import BEGUN
 from governance.indicators.areas import get_council
 from governance.indicators.imports.release import get_imported_indicators
-from governance.models import Body, Edition, Membership, Person, PlanYear, Post, Route, RouteStage
+from governance.models import Body, Document, Edition, Membership, PlanYear, Post, PriorApproval, Route, RouteStage
 from governance.rules import quorum, terms_of_reference
-from localoffer.models import SchoolTerm
-from search.crisis import local_contacts
-from search.models import CouncilArea, CrisisContact
-from signpost.caching.page_tree import PageNode
+from localoffer.models import Service
+from localoffer.schools.selectors import has_schools
+from search.models import CouncilArea
 
 
 @dataclass(frozen=True, slots=True)
-class Step:
-    code: str
-    label: str
-    hint: str
-    url: str
-    is_done: bool
-    can_open: bool = True
-    # The pages to edit.
-    pages: Sequence[PageNode] = ()
-    # The site is doing the rest by itself.
-    is_in_progress: bool = False
+class Part:
+    title: str
+    steps: list[Step]
+
+    @property
+    def done(self) -> int:
+        return sum(step.is_done for step in self.steps)
 
 
-class ChecklistPanel(Component):
-    name = "set-up-checklist"
-    order = 10
-    template_name = "wagtailadmin/onboarding/checklist.html"
-
-    def __init__(self, steps: list[Step]) -> None:
-        self.steps = steps
-
-    def get_context_data(self, parent_context: dict[str, Any] | None) -> dict[str, Any]:
-        return {"steps": self.steps, "done": sum(step.is_done for step in self.steps)}
-
-
-def add_checklist_panel(request: Any, panels: list[Component]) -> None:
-    if request.user.is_superuser:
-        panels.append(ChecklistPanel(get_steps(request)))
-
-
-def get_steps(request: Any) -> list[Step]:
+def get_parts(request: Any, questions: list[Question]) -> list[Part]:
     user = request.user
-    person = Person.objects.filter(user=user).first()
-    is_lead_officer = get_led_bodies(person).exists()
-    is_in_use = not is_new_site()
-    monitoring_posts = get_current_appointments().filter(post=Post.MONITORING_OFFICER)
+    progress = get_progress()
+    council = get_council_step(request)
+    starter = _get_starter_step(user, progress)
+    listings, schools = _get_import_steps(user)
+    launch_steps = get_launch_steps(request, questions, progress, starter=starter, listings=listings)
+    return [
+        Part("A site to look at", [*_get_area_steps(user), council, starter, listings, schools]),
+        Part("The boards and plan", _get_governance_steps(user, council)),
+        Part("Going live", launch_steps),
+    ]
+
+
+def _get_area_steps(user: User) -> list[Step]:
+    """`set_up` usually loads the area, and then there is no step."""
+    if CouncilArea.objects.exists():
+        return []
+    step = Step(
+        "area",
+        "Load your area’s postcodes",
+        "This site has no area yet, so families cannot search by postcode or place.",
+        reverse("onboarding:area"),
+        is_done=False,
+        can_open=user.has_perm("cms.change_sitesettings"),
+        role=Role.ADMINISTRATOR,
+    )
+    return [step]
+
+
+def _get_starter_step(user: User, progress: Progress) -> Step:
+    """Outlines can wait for the step on statutory requirements."""
+    to_read = [starter for starter in progress.to_read if starter.file.key not in read_outline_keys()]
+    waiting = [starter for starter in progress.pages if starter.is_awaiting_approval]
+    counts = {"To add": len(progress.to_add), "To read": len(to_read), "Awaiting approval": len(waiting)}
+    outstanding = [f"{label}: {count}." for label, count in counts.items() if count]
+    return Step(
+        "starter_pages",
+        "Read and publish the starter pages",
+        " ".join(["Ready-made guides and topic pages, with those that most families need first.", *outstanding]),
+        reverse("starter:index"),
+        is_done=not outstanding,
+        can_open=can_manage_pages(user),
+        is_in_progress=any(starter.page.live for starter in progress.pages),
+    )
+
+
+def _get_import_steps(user: User) -> list[Step]:
+    can_import = user.has_perm("localoffer.change_importplan")
     return [
         Step(
-            "area",
-            "Load your area’s postcodes",
-            "This site has no area yet, so families cannot search by postcode or place.",
-            reverse("onboarding:area"),
-            CouncilArea.objects.exists(),
-        ),
-        get_council_step(request),
-        Step(
-            "boards",
-            "Set up boards and approval route",
-            "One form creates the usual boards and invites the lead officer, clerk and chairs.",
-            reverse("onboarding:boards"),
-            is_in_use or Route.objects.exists(),
-            can_open=not validate_board_set_up(user),
+            "listings",
+            "Import your listings",
+            "Upload a spreadsheet of services and activities from your current directory.",
+            reverse("imports:read"),
+            is_done=Service.objects.published().filter(school__isnull=True).exists(),
+            can_open=can_import,
         ),
         Step(
-            "members",
-            "Add board members",
-            "Each board that is run in Signpost needs enough voting members for a quorum.",
-            reverse("onboarding:paste-people"),
-            is_in_use or _boards_can_be_quorate(),
-            can_open=not validate_adding_people(user),
+            "schools",
+            "Import your schools",
+            "Upload the file from Get Information About Schools.",
+            reverse("imports:schools"),
+            is_done=has_schools(),
+            can_open=can_import,
         ),
-        *get_urgent_steps(user),
+    ]
+
+
+def _get_governance_steps(user: User, council: Step) -> list[Step]:
+    boards = _get_boards_step(user)
+    later = [_get_members_step(user), *_get_document_steps(user), _get_figures_step(user, council)]
+    if not boards.is_done:
+        later = [step.after(boards) for step in later]
+    return [boards, *later, _get_monitoring_officer_step(user)]
+
+
+def _get_boards_step(user: User) -> Step:
+    step = Step(
+        "boards",
+        "Set up boards and approval route",
+        "One form creates the usual boards and invites their officers. The lead officer, who can be you, does the "
+        "steps after it.",
+        reverse("onboarding:boards"),
+        is_done=Route.objects.exists() or not is_new_site(),
+        can_open=not validate_board_set_up(user),
+        role=Role.SUPERUSER,
+    )
+    if step.is_done:
+        return replace(step, url=reverse("governance_bodies_modeladmin_index"), can_open=user.has_perm(PERMISSION))
+    return step
+
+
+def _get_members_step(user: User) -> Step:
+    return Step(
+        "members",
+        "Add board members",
+        "Each board that is run in Signpost needs enough voting members for a quorum.",
+        reverse("onboarding:paste-people"),
+        is_done=not is_new_site() or _boards_can_be_quorate(),
+        can_open=not validate_adding_people(user),
+        role=Role.CLERK,
+    )
+
+
+def _get_document_steps(user: User) -> list[Step]:
+    can_open = is_lead_officer(user)
+    editions = Edition.objects.exclude(document__kind=Document.Kind.ACTION_PLAN)
+    prior_approvals = PriorApproval.objects.exclude(document__kind=Document.Kind.ACTION_PLAN)
+    return [
         Step(
-            "school_terms",
-            "Check the school term dates",
-            "The dates are estimates until you confirm them.",
-            reverse("schoolterm:confirm"),
-            not SchoolTerm.objects.to_confirm().exists(),
-        ),
-        Step(
-            "monitoring_officer",
-            "Invite and appoint the monitoring officer",
-            "They can redact records, and are emailed when anyone gains access to exempt or safeguarding content.",
-            reverse("onboarding:officers"),
-            monitoring_posts.exclude(valid_to=timezone.localdate()).exists(),
-        ),
-        Step(
-            "launch",
-            "Finish the launch checklist",
-            "Invite an editor, then add the starter pages, contacts, legal pages and listings that families will see.",
-            reverse("onboarding:launch"),
-            completion.is_finished(),
+            "plan",
+            "Import your action plan",
+            "Upload your spreadsheet, or type the plan in.",
+            reverse("plan_admin:index"),
+            is_done=PlanYear.objects.exists(),
+            can_open=can_open,
+            role=Role.LEAD_OFFICER,
         ),
         Step(
             "in_force",
             "Add a document already in force",
-            "Ask the lead officer to upload your current strategy, JSNA, SEF and action plan, under Governance > "
-            "Strategies and plans. The clerk checks each one.",
+            "Upload your current strategy, JSNA and SEF. The clerk accepts each one before it is public.",
             reverse("governance_admin:prior-approval-new"),
-            is_in_use or Edition.objects.filter(state__in=BEGUN).exists(),
-            can_open=is_lead_officer,
+            is_done=editions.filter(state__in=BEGUN).exists(),
+            can_open=can_open,
+            role=Role.LEAD_OFFICER,
+            is_in_progress=prior_approvals.exists(),
         ),
         Step(
-            "plan",
-            "Start your first action plan",
-            "Ask the lead officer to sign in and start it. They can type it in or import your spreadsheet.",
-            reverse("plan_admin:index"),
-            PlanYear.objects.exists(),
-            can_open=is_lead_officer,
-        ),
-        Step(
-            "national_figures",
-            "Upload the national figures",
-            "Ask the lead officer to upload the Department for Education’s EHC plans release, under Delivery > "
-            "Indicators. It compares your council with similar councils and England.",
-            reverse("indicators_admin:release"),
-            get_imported_indicators().exists(),
-            can_open=is_lead_officer and get_council() is not None,
+            "draft",
+            "Start your next strategy",
+            "A new draft goes to a partnership workshop, and then to the boards.",
+            reverse("governance_admin:edition-new"),
+            is_done=editions.exclude(pk__in=prior_approvals.exclude(edition=None).values("edition")).exists(),
+            can_open=can_open,
+            role=Role.LEAD_OFFICER,
         ),
     ]
 
 
-def get_council_step(request: Any) -> Step:
-    site = SiteSettings.for_request(request)
-    has_names = bool(site.area_name) and site.council_name != SiteSettings().council_name
-    return Step(
-        "settings",
-        "Add your council’s details",
-        "Enter the council name, the area name and a phone number or email address. You can add a logo and colour.",
-        reverse("wagtailsettings:edit", args=["cms", "sitesettings"]),
-        has_names and site.has_main_contact,
-        can_open=request.user.has_perm("cms.change_sitesettings"),
+def _get_figures_step(user: User, council: Step) -> Step:
+    step = Step(
+        "national_figures",
+        "Upload the national figures",
+        "The Department for Education’s EHC plans release compares your council with similar councils and England.",
+        reverse("indicators_admin:release"),
+        is_done=get_imported_indicators().exists(),
+        can_open=is_lead_officer(user),
+        role=Role.LEAD_OFFICER,
     )
+    if step.is_done or get_council():
+        return step
+    can_enter_code = user.has_perm("cms.change_sitesettings")
+    code_step = replace(
+        council, label="enter your council’s ONS code", can_open=can_enter_code, role=Role.ADMINISTRATOR
+    )
+    return step.after(code_step)
 
 
-def get_urgent_steps(user: Any) -> list[Step]:
-    can_open = user.has_perms(["search.add_crisiscontact", "search.change_crisiscontact"])
-    has_numbers = not local_contacts.get_missing_slugs()
-    return [
-        Step(
-            "local_numbers",
-            "Add your council’s urgent numbers",
-            "Enter the numbers for children’s social care, the out-of-hours team and the housing line.",
-            reverse("crisis_contacts:index" if has_numbers else "crisis_contacts:local"),
-            has_numbers,
-            can_open=can_open,
-        ),
-        Step(
-            "crisis_contacts",
-            "Check the crisis contacts",
-            "Confirm that each helpline number is correct. Ask a clinician to approve the urgent help page.",
-            reverse("crisis_contacts:confirm"),
-            CrisisContact.objects.exists() and not CrisisContact.objects.filter(confirmed_on=None).exists(),
-            can_open=can_open,
-        ),
-    ]
+def _get_monitoring_officer_step(user: User) -> Step:
+    posts = get_current_appointments().filter(post=Post.MONITORING_OFFICER)
+    return Step(
+        "monitoring_officer",
+        "Invite and appoint the monitoring officer",
+        "They can redact records, and are emailed when anyone gains access to exempt or safeguarding content.",
+        reverse("onboarding:officers"),
+        is_done=posts.exclude(valid_to=timezone.localdate()).exists(),
+        can_open=user.is_superuser,
+        role=Role.SUPERUSER,
+    )
 
 
 def _boards_can_be_quorate() -> bool:

@@ -1,4 +1,4 @@
-"""Record in the site's history that the launch checklist was finished or reopened."""
+"""Record in the site's history that the set-up list was finished or reopened."""
 
 from wagtail.log_actions import LogActionRegistry, log
 from wagtail.models import ModelLogEntry, Site
@@ -11,8 +11,8 @@ REOPENED_ACTION = "signpost.launch_checklist.reopen"
 
 
 def register_log_actions(actions: LogActionRegistry) -> None:
-    actions.register_action(FINISHED_ACTION, "Finish the launch checklist", "Launch checklist finished")
-    actions.register_action(REOPENED_ACTION, "Reopen the launch checklist", "Launch checklist reopened")
+    actions.register_action(FINISHED_ACTION, "Finish setting up", "Set-up list finished")
+    actions.register_action(REOPENED_ACTION, "Reopen the set-up list", "Set-up list reopened")
 
 
 @cache_until_changed

@@ -1,26 +1,25 @@
-"""Register the set-up and launch checklists, and their screens."""
+"""Register the set-up list and its screens."""
 
 from django.urls import include, path
 from wagtail import hooks
 
 from cms import site
-from cms.onboarding import action_views, checklist, completion, home_tasks, views
-from cms.onboarding.permissions import can_use_launch_checklist
+from cms.onboarding import action_views, completion, panels, views
+from cms.onboarding.council.views import CouncilView
+from cms.onboarding.permissions import can_finish_list
 from signpost import features
 
-site.reports_menu.add(
-    "Launch checklist", "onboarding:launch", icon="tasks", order=30, shown_if=can_use_launch_checklist
-)
+site.settings_menu.add(views.TITLE, "onboarding:launch", icon="tasks", order=1, shown_if=can_finish_list)
 site.settings_menu.add("Statutory officers", "onboarding:officers", icon="user")
 
-hooks.register("construct_homepage_panels", checklist.add_checklist_panel)
+# After the panel of tasks has been added.
+hooks.register("construct_homepage_panels", panels.add_panels, order=100)
 hooks.register("register_log_actions", completion.register_log_actions)
-# First, because the launch checklist leads to a new site's other tasks.
-features.add_tasks(home_tasks.get_tasks, order=-3)
 
 _SET_UP_URLS = [
     path("area/", views.area, name="area"),
     path("boards/", action_views.BoardsView.as_view(), name="boards"),
+    path("council/", CouncilView.as_view(), name="council"),
     path("launch/", views.launch, name="launch"),
     path("officers/", action_views.OfficersView.as_view(), name="officers"),
     path("officers/end/", action_views.EndAppointmentView.as_view(), name="end-appointment"),

@@ -1,4 +1,4 @@
-"""Work out the steps of the launch checklist from the site's content. Too slow for the dashboard."""
+"""The last part of the set-up list: going live."""
 
 from typing import Any
 
@@ -8,49 +8,55 @@ from cms.links.reachability import find_unreachable_pages
 from cms.models import SiteImport, SiteSettings, User
 from cms.models.approval import get_editors
 from cms.models.legal import SETTINGS_BY_SLUG
-from cms.onboarding.checklist import Step, get_council_step, get_urgent_steps
 from cms.onboarding.questions import Question
+from cms.onboarding.steps import Role, Step
 from cms.starter.local_details.selectors import get_local_details
 from cms.starter.permissions import can_manage as can_manage_pages
-from cms.starter.selectors import Progress, get_progress
+from cms.starter.selectors import Progress
 from localoffer.coverage.selectors import REPORT_ROWS, STATEMENT_ROWS, CoverageStatus, get_checklist, get_outlines
-from localoffer.feedback.safeguarding import has_safeguarding_mailbox
 from localoffer.imports.admin.check_times.clubs import find_clubs
 from localoffer.imports.admin.queues import ACCESS
-from localoffer.models import ReviewSettings, Service
+from localoffer.models import GuidePage, ReviewSettings, Service
 from localoffer.reviews.first_checks import get_first_checks
 from localoffer.schedules.unsure import count_unsure_listings
-from localoffer.schools.selectors import has_schools
 from localoffer.shared_contacts.selectors import get_missing_contacts
 from localoffer.shared_contacts.standard import LOCAL_OFFER_TEAM
 from localoffer.topics.availability import get_empty_topics
 from localoffer.waiting_times.reminders import match_waits_to_check
 from localoffer.waiting_times.suggestions import get_suggestions
+from search.crisis.checks import validate_contacts
 from search.lib import dates
+from search.models import CrisisContact
 
 NAMES_SHOWN = 5
 
 
-def get_launch_steps(request: Any, questions: list[Question]) -> list[Step]:
+def get_launch_steps(
+    request: Any, questions: list[Question], progress: Progress, *, starter: Step, listings: Step
+) -> list[Step]:
     user = request.user
-    progress = get_progress()
-    starter_step = _get_starter_step(user, progress)
+    # These steps look for faults, and would find none in a site with no content.
+    unreachable = _get_unreachable_step(request)
+    listing_steps = [*_get_whats_on_steps(user), _get_access_step(user), _get_waiting_times_step(user)]
+    guide_waits = _get_guide_waits_step(user)
+    if not GuidePage.objects.exists():
+        guide_waits = guide_waits.after(starter)
+    listing_steps.append(guide_waits)
+    if unreachable.is_done and not GuidePage.objects.live().exists():
+        unreachable = unreachable.after(starter)
+    if not Service.objects.exists():
+        listing_steps = [step.after(listings) for step in listing_steps]
     return [
         *_get_staff_steps(user),
-        get_council_step(request),
-        *get_urgent_steps(user),
+        _get_crisis_contacts_step(user),
         _get_contacts_step(user, SiteSettings.for_request(request)),
-        starter_step,
         _get_old_website_step(user),
         _get_local_details_step(user, progress),
-        _get_unreachable_step(request),
+        unreachable,
         *(_get_legal_step(user, slug) for slug in SETTINGS_BY_SLUG),
-        *_get_directory_steps(user),
-        *_get_whats_on_steps(user),
-        _get_access_step(user),
-        _get_waiting_times_step(user),
-        _get_guide_waits_step(user),
-        _get_questions_step(questions, starter_step),
+        _get_topics_step(user),
+        *listing_steps,
+        _get_questions_step(questions, starter),
         *_get_statutory_steps(user),
         _get_review_step(user),
     ]
@@ -61,10 +67,11 @@ def _get_staff_steps(user: User) -> list[Step]:
         Step(
             "editor",
             "Invite an editor",
-            "Give them the Editor role. They will see this checklist when they sign in.",
+            "Give them the Editor role. They will see this list when they sign in.",
             reverse("wagtailusers_users:add"),
             is_done=get_editors().exists(),
             can_open=user.has_perm("cms.add_user"),
+            role=Role.ADMINISTRATOR,
         ),
         Step(
             "moderator",
@@ -73,16 +80,21 @@ def _get_staff_steps(user: User) -> list[Step]:
             reverse("wagtailusers_users:add"),
             is_done=User.objects.filter(is_active=True, groups__name="Moderator").exists(),
             can_open=user.has_perm("cms.add_user"),
-        ),
-        Step(
-            "safeguarding_email",
-            "Enter the safeguarding team’s email address",
-            "It is used when a message suggests that someone is in danger.",
-            reverse("wagtailsettings:edit", args=["localoffer", "offersettings"]),
-            is_done=has_safeguarding_mailbox(),
-            can_open=user.has_perm("localoffer.change_offersettings"),
+            role=Role.ADMINISTRATOR,
         ),
     ]
+
+
+def _get_crisis_contacts_step(user: User) -> Step:
+    contacts = CrisisContact.objects.all()
+    return Step(
+        "crisis_contacts",
+        "Check the crisis contacts",
+        "Confirm that each helpline number is correct. Ask a clinician to approve the urgent help page.",
+        reverse("crisis_contacts:confirm"),
+        is_done=bool(contacts) and not any(validate_contacts(contacts, on=dates.today())),
+        can_open=user.has_perm("search.change_crisiscontact"),
+    )
 
 
 def _get_contacts_step(user: User, site: SiteSettings) -> Step:
@@ -97,20 +109,6 @@ def _get_contacts_step(user: User, site: SiteSettings) -> Step:
         reverse("shared_contacts:edit"),
         is_done=not missing,
         can_open=user.has_perm("localoffer.change_sharedcontact"),
-    )
-
-
-def _get_starter_step(user: User, progress: Progress) -> Step:
-    waiting = [starter for starter in progress.pages if starter.is_awaiting_approval]
-    counts = {"To add": len(progress.to_add), "To read": len(progress.to_read), "Awaiting approval": len(waiting)}
-    outstanding = [f"{label}: {count}." for label, count in counts.items() if count]
-    return Step(
-        "starter_pages",
-        "Add, read and publish the starter pages",
-        " ".join(["Ready-made guides and topic pages.", *outstanding]),
-        reverse("starter:index"),
-        is_done=not outstanding,
-        can_open=can_manage_pages(user),
     )
 
 
@@ -137,7 +135,7 @@ def _get_local_details_step(user: User, progress: Progress) -> Step:
     return Step(
         "local_details",
         label,
-        "One form asks for them all. Answer the questions that apply, before you read and publish the starter pages.",
+        "One form asks for them all. Answer the questions that apply.",
         reverse("starter:local-details"),
         is_done=answered > 0 or has_nothing_to_ask,
         can_open=can_manage_pages(user),
@@ -170,35 +168,16 @@ def _get_legal_step(user: User, slug: str) -> Step:
     )
 
 
-def _get_directory_steps(user: User) -> list[Step]:
-    can_import = user.has_perm("localoffer.change_importplan")
+def _get_topics_step(user: User) -> Step:
     empty_topics = [topic.name for topic in get_empty_topics()]
-    return [
-        Step(
-            "listings",
-            "Import your listings",
-            "No services or activities are published yet. Upload a spreadsheet from your current directory.",
-            reverse("imports:read"),
-            is_done=Service.objects.published().filter(school__isnull=True).exists(),
-            can_open=can_import,
-        ),
-        Step(
-            "schools",
-            "Import your schools",
-            "Upload the file from Get Information About Schools.",
-            reverse("imports:schools"),
-            is_done=has_schools(),
-            can_open=can_import,
-        ),
-        Step(
-            "topics",
-            "Give each topic a guide or listing",
-            f"Nothing is published under: {_summarise(empty_topics)}.",
-            reverse("service:add"),
-            is_done=not empty_topics,
-            can_open=user.has_perm("localoffer.add_service"),
-        ),
-    ]
+    return Step(
+        "topics",
+        "Give each topic a guide or listing",
+        f"Nothing is published under: {_summarise(empty_topics)}.",
+        reverse("service:add"),
+        is_done=not empty_topics,
+        can_open=user.has_perm("localoffer.add_service"),
+    )
 
 
 def _get_whats_on_steps(user: User) -> list[Step]:

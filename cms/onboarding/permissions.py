@@ -8,6 +8,7 @@ from typing import Any
 
 from cms.accounts.permissions import SET_UP, is_new_site
 from cms.models import User
+from governance.approvals.prior_approvals.permissions import get_led_bodies
 from governance.bodies.actions import base
 from governance.core.ledger.actors import Actor
 from governance.exceptions import ActionError
@@ -40,8 +41,16 @@ def validate_appointing_officers(user: User) -> list[str]:
     return [ErrorDetail("Only a superuser can make or end these appointments.", code="not_superuser")]
 
 
-def can_use_launch_checklist(user: Any) -> bool:
+def is_lead_officer(user: Any) -> bool:
+    return get_led_bodies(Person.objects.filter(user=user).first()).exists()
+
+
+def can_finish_list(user: Any) -> bool:
     return bool(user.has_perm("localoffer.change_service") or user.has_perm("cms.change_sitesettings"))
+
+
+def can_read_list(user: Any) -> bool:
+    return can_finish_list(user) or is_lead_officer(user)
 
 
 def get_actor(user: User, body: Body) -> Actor:

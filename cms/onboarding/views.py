@@ -1,18 +1,20 @@
-"""The launch checklist, and the step that explains how to load postcodes."""
+"""The set-up list, and the step that explains how to load postcodes."""
 
 from typing import Any
 
+from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods, require_safe
 from wagtail.admin.auth import permission_required, user_passes_test
 
 from cms.onboarding import completion, permissions
-from cms.onboarding.launch import get_launch_steps
+from cms.onboarding.checklist import get_parts
 from cms.onboarding.questions import search_common_questions
-from cms.starter.permissions import can_manage as can_manage_pages
 from search.models import CouncilArea
 from signpost.screens.action_view import build_breadcrumbs
+
+TITLE = "Set up your site"
 
 
 @permission_required("cms.change_sitesettings")
@@ -21,24 +23,25 @@ def area(request: HttpRequest) -> HttpResponse:
     return _render(request, "area", "Load your area’s postcodes", area=CouncilArea.objects.first())
 
 
-@user_passes_test(permissions.can_use_launch_checklist)
+@user_passes_test(permissions.can_read_list)
 @require_http_methods(["GET", "HEAD", "POST"])
 def launch(request: Any) -> HttpResponse:
+    can_finish = permissions.can_finish_list(request.user)
     if request.method == "POST":
+        if not can_finish:
+            raise PermissionDenied
         completion.set_finished(finished="finish" in request.POST, user=request.user)
         return redirect("wagtailadmin_home")
     questions = search_common_questions()
-    steps = get_launch_steps(request, questions)
-    remaining = [step for step in steps if not step.is_done]
+    parts = get_parts(request, questions)
     return _render(
         request,
         "launch",
-        "Launch checklist",
-        steps=[step for step in steps if step.can_open],
-        other_steps=[step for step in remaining if not step.can_open],
-        remaining=len(remaining),
+        TITLE,
+        parts=parts,
+        remaining=sum(len(part.steps) - part.done for part in parts),
         questions=questions,
-        can_import_site=can_manage_pages(request.user),
+        can_finish=can_finish,
         is_finished=completion.is_finished(),
     )
 

@@ -10,8 +10,8 @@ import yaml
 from signpost.resources import package_path
 
 FOLDER = package_path("cms.starter", "data")
-# Folders and their headings. A page refers only to those in earlier folders, which are added first.
-KINDS = {"guides": "Guides", "topics": "Topic pages", "pages": "Other pages", "translations": "Translations"}
+# A page refers only to those in earlier folders, which are added first.
+KINDS = ("guides", "topics", "pages", "translations")
 START_HERE = "pages/start-here"
 LANGUAGE_HELP = "pages/help-in-your-language"
 NOTICE = (
@@ -45,7 +45,7 @@ class StarterFile:
 
 @cache
 def read_files() -> tuple[StarterFile, ...]:
-    """Return every file, in the order for adding and reading them."""
+    """Return every file, in the order for adding them."""
     files = []
     for kind in KINDS:
         paths = sorted((FOLDER / kind).glob("*.md"))
@@ -54,6 +54,12 @@ def read_files() -> tuple[StarterFile, ...]:
             in_folder.sort(key=lambda file: file.fields["position"])
         files += in_folder
     return tuple(files)
+
+
+@cache
+def read_outline_keys() -> frozenset[str]:
+    slugs = yaml.safe_load((FOLDER / "outlines.yaml").read_text("utf-8"))
+    return frozenset(f"guides/{slug}" for slug in slugs)
 
 
 def read_age_guides() -> dict[str, list[str]]:

@@ -21,6 +21,7 @@ _STARTER_URLS = [
     path("add/", views.add, name="add"),
     path("add-again/", views.add_again, name="add-again"),
     path("local-details/", views.LocalDetailsView.as_view(), name="local-details"),
+    path("publish/", views.publish_ticked, name="publish"),
     path("<int:pk>/", views.review, name="review"),
     path("<int:pk>/undo/", views.undo, name="undo"),
     path("<int:pk>/update/", views.update, name="update"),

@@ -1,24 +1,16 @@
 """Outlines: starter guides that need the council's own facts before they are worth publishing."""
 
-from functools import cache
-
-import yaml
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 from wagtail.models import Page
 
 from cms.models import StarterRecord
 from cms.starter import files
+from cms.starter.files import read_outline_keys
 from cms.starter.local_details.answers import get_answer, get_questions, read_prompts
 from cms.starter.selectors import StarterPage
 from localoffer.coverage.selectors import Outline
 from localoffer.models import GuidePage
-
-
-@cache
-def read_outline_keys() -> frozenset[str]:
-    slugs = yaml.safe_load((files.FOLDER / "outlines.yaml").read_text("utf-8"))
-    return frozenset(f"guides/{slug}" for slug in slugs)
 
 
 def needs_answers(starter: StarterPage) -> bool:

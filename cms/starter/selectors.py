@@ -8,7 +8,7 @@ from wagtail.models import Page, WorkflowState
 
 from cms.models import StarterRecord
 from cms.safety_advice.corrections import read_corrections
-from cms.starter import files
+from cms.starter import files, reading_order
 from cms.starter.files import StarterFile
 from localoffer.lib.safe_markdown import to_html
 
@@ -30,6 +30,11 @@ class StarterPage:
     def is_to_read(self) -> bool:
         """Translations are read and published with their English page."""
         return not (self.page.live or self.is_awaiting_approval or self.file.kind == "translations")
+
+    @property
+    def tick(self) -> str:
+        """The value of the page's checkbox. It names the revision, so that a later edit is not published unseen."""
+        return f"{self.record.pk}:{self.page.latest_revision_id}"
 
     @property
     def is_outdated(self) -> bool:
@@ -77,7 +82,10 @@ class StarterPage:
 
 @dataclass(frozen=True, slots=True)
 class Progress:
-    """`left_out` holds the files whose page was deleted, or whose place the council's own page had taken."""
+    """`pages` is in the order for reading.
+
+    `left_out` holds the files whose page was deleted, or whose place the council's own page had taken.
+    """
 
     pages: list[StarterPage]
     to_add: list[StarterFile]
@@ -112,6 +120,8 @@ def get_progress() -> Progress:
             progress.left_out.append(file)
         else:
             progress.pages.append(StarterPage(file, record, record.page, str(record.page.pk) in submitted))
+    positions = reading_order.get_positions()
+    progress.pages.sort(key=lambda starter: positions[starter.file.key])
     return progress
 
 

@@ -1,5 +1,6 @@
 """The admin screens for adding, reading and updating starter pages."""
 
+import time
 from collections import Counter
 from functools import cached_property
 from typing import Any
@@ -15,12 +16,13 @@ from wagtail.admin.utils import get_valid_next_url_from_request
 from wagtail.models import Page
 
 from cms.admin.page_approval import warn_if_no_approver
-from cms.starter import actions, builder, outlines, permissions, presenters
-from cms.starter.files import KINDS, LANGUAGE_HELP, NOTICE, StarterFile
+from cms.starter import actions, builder, outlines, permissions, presenters, reading_order
+from cms.starter.files import LANGUAGE_HELP, NOTICE, StarterFile
 from cms.starter.local_details.actions import save_answers
 from cms.starter.local_details.forms import LocalDetailsForm
 from cms.starter.local_details.selectors import get_local_details
 from cms.starter.selectors import Progress, StarterPage, get_progress
+from search.indexing import outbox
 from signpost.pages.approval import is_approval_required
 from signpost.screens.action_view import ActionView, Crumb
 
@@ -35,8 +37,44 @@ def index(request: HttpRequest) -> HttpResponse:
     progress = get_progress()
     groups: dict[str, list[StarterPage]] = {}
     for starter in progress.pages:
-        groups.setdefault(KINDS[starter.file.kind], []).append(starter)
-    return _render(request, "index", TITLE, progress, groups=groups)
+        groups.setdefault(reading_order.get_heading(starter.file), []).append(starter)
+    tickable = [starter for starter in progress.to_read if not outlines.needs_answers(starter)]
+    context = {"groups": groups, "tickable": tickable, "needs_approval": is_approval_required()}
+    return _render(request, "index", TITLE, progress, **context)
+
+
+@_editors_only
+@require_POST
+def publish_ticked(request: HttpRequest) -> HttpResponse:
+    revision_ids = dict(tick.partition(":")[::2] for tick in request.POST.getlist("ticked"))
+    ticked = [starter for starter in get_progress().to_read if str(starter.record.pk) in revision_ids]
+    deadline = time.monotonic() + SECONDS_PER_REQUEST
+    refusals = []
+    with outbox.defer_indexing():
+        for starter in ticked:
+            try:
+                actions.publish(starter, revision_id=revision_ids[str(starter.record.pk)], by=request.user)
+            except ValidationError as error:
+                refusals.append(f"“{starter.page.draft_title}” is still a draft. {' '.join(error.messages)}")
+                continue
+            if time.monotonic() >= deadline:
+                return _post_again(request, left=len(get_progress().to_read))
+    for refusal in refusals:
+        messages.error(request, refusal)
+    _report_ticked(request, [starter for starter in get_progress().pages if str(starter.record.pk) in revision_ids])
+    return redirect("starter:index")
+
+
+def _report_ticked(request: HttpRequest, ticked: list[StarterPage]) -> None:
+    if not ticked:
+        messages.error(request, "Tick the pages that you have read.")
+    elif sent := [starter for starter in ticked if not starter.is_to_read]:
+        _report_statuses(request, "Your ticked pages have been saved.", sent)
+
+
+def _post_again(request: HttpRequest, *, left: int) -> HttpResponse:
+    """Have the browser repeat its request, so that a slow server never keeps one open until it times out."""
+    return HttpResponseRedirect(f"{request.path}?left={left}", preserve_request=True)
 
 
 @_editors_only
@@ -44,8 +82,7 @@ def index(request: HttpRequest) -> HttpResponse:
 def add(request: HttpRequest) -> HttpResponse:
     actions.add_drafts(get_progress().to_add, by=request.user, max_seconds=SECONDS_PER_REQUEST)
     if remaining := get_progress().to_add:
-        # The browser posts again, so that a slow server never keeps one request open until it times out.
-        return HttpResponseRedirect(f"{request.path}?left={len(remaining)}", preserve_request=True)
+        return _post_again(request, left=len(remaining))
     actions.add_age_guides()
     messages.success(request, "The starter pages have been added as drafts.")
     return redirect("starter:index")
@@ -118,9 +155,13 @@ def _report_saved_pages(request: HttpRequest, page_ids: set[int]) -> None:
     if not saved:
         messages.info(request, "You did not change any local details.")
         return
+    _report_statuses(request, "The local details have been saved in their pages.", saved)
+
+
+def _report_statuses(request: HttpRequest, opening: str, saved: list[StarterPage]) -> None:
     statuses = Counter(starter.status for starter in saved)
     counts = " ".join(f"{status}: {count}." for status, count in statuses.items())
-    messages.success(request, f"The local details have been saved in their pages. {counts}")
+    messages.success(request, f"{opening} {counts}")
     if submitted := [starter for starter in saved if starter.is_awaiting_approval]:
         warn_if_no_approver(request, submitted[0].page)
 

@@ -119,4 +119,6 @@ def find_tasks(today: date) -> Iterator[TaskRow]:
         if count and status != CoverageStatus.COVERED:
             description = f"marked {CoverageStatus(status).label.lower()} on the coverage checklist"
             context = describe_count(count, "requirement", description)
-            yield build_task(Group.HOUSEKEEPING, "Fill gaps in the Local Offer", context, "Open checklist", url)
+            title = "Fill gaps in the Local Offer"
+            is_missing = status == CoverageStatus.MISSING
+            yield build_task(Group.HOUSEKEEPING, title, context, "Open checklist", url, is_set_up_step=is_missing)

@@ -27,11 +27,13 @@ def find_crisis_contact_tasks(today: date) -> Iterator[TaskRow]:
         group = Group.LATE if is_overdue else Group.DUE_SOON
         url = reverse("crisis_contacts:confirm")
         context = describe_count(count, "crisis contact", "to check and confirm")
-        yield build_task(group, "Check the helpline numbers", context, "Check contacts", url)
+        yield build_task(group, "Check the helpline numbers", context, "Check contacts", url, is_set_up_step=is_overdue)
     if count := len(local_contacts.get_missing_slugs()):
         url = reverse("crisis_contacts:local")
         context = describe_count(count, "local urgent help number", "to add")
-        yield build_task(Group.URGENT, "Add the council’s urgent numbers", context, "Add numbers", url)
+        yield build_task(
+            Group.URGENT, "Add the council’s urgent numbers", context, "Add numbers", url, is_set_up_step=True
+        )
 
 
 @cache_tasks

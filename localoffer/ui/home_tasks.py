@@ -17,9 +17,11 @@ TaskFinder = Callable[[date], Iterable[TaskRow]]
 _is_editor = has_permission("localoffer.change_service")
 
 
-def build_task(group: Group, title: str, context: str, button: str, url: str) -> TaskRow:
+def build_task(
+    group: Group, title: str, context: str, button: str, url: str, *, is_set_up_step: bool = False
+) -> TaskRow:
     """Return a task whose `context` is emailed, so it must hold nothing private."""
-    return TaskRow(group, title, context, button, url, can_email_context=True)
+    return TaskRow(group, title, context, button, url, can_email_context=True, is_set_up_step=is_set_up_step)
 
 
 def describe_count(count: int, noun: str, description: str) -> str:

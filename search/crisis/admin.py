@@ -123,16 +123,8 @@ class LocalNumbersView(TaskView):
 
     @transaction.atomic
     def submit(self, form: Any) -> None:
-        for slug in form.slugs:
-            if phone := form.cleaned_data[f"{slug}-phone"]:
-                contact = local_contacts.build_contact(slug)
-                contact.phone = phone
-                contact.hours = form.cleaned_data[f"{slug}-hours"]
-                contact.confirmed_on = dates.today()
-                contact.confirmed_by = self.by
-                contact.save()
-                log(contact, "wagtail.create")
-                messages.success(self.request, f"{contact.name} added.")
+        for contact in form.add_contacts(by=self.by):
+            messages.success(self.request, f"{contact.name} added.")
 
 
 class InstructionsView(TaskView):

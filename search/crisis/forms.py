@@ -4,11 +4,13 @@ from typing import Any
 
 from django import forms
 from wagtail.admin.forms import WagtailAdminModelForm
+from wagtail.log_actions import log
 
-from search.crisis.local_contacts import LOCAL_CONTACTS, get_missing_slugs
+from search.crisis.local_contacts import LOCAL_CONTACTS, build_contact, get_missing_slugs
 from search.crisis.theme_help import get_instructions
+from search.lib import dates
 from search.lib.placeholders import reject_placeholder
-from search.models import CrisisTheme
+from search.models import CrisisContact, CrisisTheme
 from signpost.inputs.phone import clean_phone_field, validate_phone
 
 
@@ -48,6 +50,21 @@ class LocalNumbersForm(forms.Form):
         for slug in self.slugs:
             if self.cleaned_data.get(f"{slug}-hours") and self.cleaned_data.get(f"{slug}-phone") == "":
                 self.add_error(f"{slug}-phone", forms.ValidationError("Enter the phone number.", code="required"))
+
+    def add_contacts(self, *, by: Any) -> list[CrisisContact]:
+        """Save a contact, confirmed today, for each number that was entered."""
+        added = []
+        for slug in self.slugs:
+            if phone := self.cleaned_data[f"{slug}-phone"]:
+                contact = build_contact(slug)
+                contact.phone = phone
+                contact.hours = self.cleaned_data[f"{slug}-hours"]
+                contact.confirmed_on = dates.today()
+                contact.confirmed_by = by
+                contact.save()
+                log(contact, "wagtail.create")
+                added.append(contact)
+        return added
 
 
 class InstructionsForm(forms.Form):

@@ -47,6 +47,8 @@ class TaskRow:
     since: date | None = None
     # Tasks with the same title share a line. Set this to name the line if their titles differ.
     kind: str = ""
+    # The set-up list has the same step, and replaces this task on the home page until it is finished.
+    is_set_up_step: bool = False
 
     def is_late(self, today: date) -> bool:
         is_past_deadline = self.due_on is not None and self.due_on < today

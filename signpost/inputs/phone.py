@@ -3,7 +3,7 @@
 import re
 
 from django.core.exceptions import ValidationError
-from django.forms import ModelForm
+from django.forms import BaseForm
 
 from signpost.phones.recogniser import Kind, find_main_number
 
@@ -29,7 +29,7 @@ def _is_one_uk_number(text: str) -> bool:
     return number.is_valid and not before and bool(_OPTIONS.fullmatch(after))
 
 
-def clean_phone_field(form: ModelForm, name: str) -> str:
+def clean_phone_field(form: BaseForm, name: str) -> str:
     """Validate only a changed number, so that a stored one does not block other edits."""
     phone: str = form.cleaned_data[name]
     if phone and name in form.changed_data:

@@ -30,6 +30,7 @@ def test_one_command_fourteen_forms_and_three_passwords_lead_to_an_approved_stra
         call_command("set_up", "--area", "E06000023", "--admin-email", "lead@example.org", stdout=output)
 
     lead.accept_invitation(output.getvalue())
+    lead.open(lead.page.find("a", string="Open the set-up list")["href"])
     lead.follow("/set-up/boards/")
     lead.submit("Create boards and route", boards_data())
     clerk.accept_invitation(invitation_to("clerk@example.org"))

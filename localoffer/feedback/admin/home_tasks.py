@@ -58,7 +58,7 @@ def find_mailbox_tasks(today: date) -> Iterator[TaskRow]:
     if not has_safeguarding_mailbox():
         url = reverse("wagtailsettings:edit", args=("localoffer", "offersettings"))
         context = describe_count(1, "email address", "to add, for messages that suggest someone is in danger")
-        yield build_task(Group.URGENT, "Add the safeguarding mailbox", context, "Add mailbox", url)
+        yield build_task(Group.URGENT, "Add the safeguarding mailbox", context, "Add mailbox", url, is_set_up_step=True)
 
 
 def _get_url(to_do: str) -> str:

@@ -20,7 +20,12 @@ def find_tasks(today: date) -> Iterator[TaskRow]:
     if count := SchoolTerm.objects.to_confirm().count():
         context = describe_count(count, "school term", "to confirm (used for club dates)")
         yield build_task(
-            Group.HOUSEKEEPING, "Update school term dates", context, "Check dates", reverse("schoolterm:confirm")
+            Group.HOUSEKEEPING,
+            "Update school term dates",
+            context,
+            "Check dates",
+            reverse("schoolterm:confirm"),
+            is_set_up_step=True,
         )
     # The task starts on the day that the last known term comes within the notice period.
     if unknown := school_calendar().find_unknown_day(today, today + TERM_DATES_NOTICE + timedelta(days=1)):

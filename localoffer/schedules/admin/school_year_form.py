@@ -94,18 +94,25 @@ class SchoolYearForm:
         return all(row.is_valid() for row in self.rows)
 
     def _check_dates(self, row: _TermForm, others: list[SchoolTerm]) -> None:
-        term = row.instance
-        wrong_year = forms.ValidationError(f"Enter a date in the school year {self.year}.", code="wrong_year")
-        earliest_start = date(self.year.begins, 8, 1)  # some councils go back in August
-        if not earliest_start <= term.starts_on <= self.year.last:
-            row.add_error("starts_on", wrong_year)
-        if term.school_year != self.year:
-            row.add_error("ends_on", wrong_year)
-        if row.errors:
-            return
-        for other in others:
-            if term.starts_on <= other.ends_on and other.starts_on <= term.ends_on:
-                period = f"{format_date(other.starts_on)} to {format_date(other.ends_on)}"
-                message = f"These dates overlap “{other.name}”, {period}."
-                row.add_error("starts_on", forms.ValidationError(message, code="overlap"))
-                return
+        try:
+            validate_term_dates(row.instance, year=self.year, others=others)
+        except forms.ValidationError as error:
+            row.add_error(None, error)
+
+
+def validate_term_dates(term: SchoolTerm, *, year: AcademicYear, others: Iterable[SchoolTerm]) -> None:
+    """Raise ValidationError, by field, if the term is outside `year` or overlaps another."""
+    wrong_year = forms.ValidationError(f"Enter a date in the school year {year}.", code="wrong_year")
+    earliest_start = date(year.begins, 8, 1)  # some councils go back in August
+    errors = {}
+    if not earliest_start <= term.starts_on <= year.last:
+        errors["starts_on"] = wrong_year
+    if term.school_year != year:
+        errors["ends_on"] = wrong_year
+    if errors:
+        raise forms.ValidationError(errors)
+    for other in others:
+        if term.starts_on <= other.ends_on and other.starts_on <= term.ends_on:
+            period = f"{format_date(other.starts_on)} to {format_date(other.ends_on)}"
+            message = f"These dates overlap “{other.name}”, {period}."
+            raise forms.ValidationError({"starts_on": forms.ValidationError(message, code="overlap")})

@@ -1,5 +1,6 @@
 """Form data and checks for setting up a site. The names are model-written."""
 
+from django.urls import reverse
 from django.utils import timezone
 
 MEMBERS = "Name\tOrganisation\tSeat\nNia Cole\tNHS Bristol\tNHS representative\nPat Shah\t\tparent carer\n"
@@ -23,6 +24,17 @@ def boards_data(**changes):
             f"{key}_members": MEMBERS,
         }
     return data | changes
+
+
+def get_steps(client):
+    """Return the steps of the set-up list, by code."""
+    parts = client.get(reverse("onboarding:launch")).context["parts"]
+    return {step.code: step for part in parts for step in part.steps}
+
+
+def finish_list(client):
+    """Bring back the home page's tasks that the set-up list replaces."""
+    assert client.post(reverse("onboarding:launch"), {"finish": ""}).status_code == 302
 
 
 def assert_opens(client, url):

@@ -1,27 +1,25 @@
-"""The set-up checklist and the form that creates the usual boards."""
+"""The set-up list’s steps for governance, and the form that creates the usual boards."""
 
 import io
+from urllib.parse import urlsplit
 
 import pytest
 from django.contrib.auth.models import Group
 from django.core import mail
 from django.core.management import call_command
 from django.urls import reverse
-from django.utils import timezone
+from django.utils.html import escape
 
-from cms.models import SiteSettings, User
-from cms.onboarding.checklist import get_steps
+from cms.models import User
+from cms.onboarding import completion
 from cms.onboarding.forms import OTHER_BODIES
 from governance.documents.actions import editions
 from governance.indicators.actions import import_release
 from governance.indicators.imports.release import read_release
 from governance.models import Body, Person, Route
 from governance.plan.actions import years
-from localoffer.models import SchoolTerm
-from search.bootstrap import set_up_crisis_contacts
-from search.crisis.local_contacts import LOCAL_CONTACTS
-from search.models import CouncilArea, CrisisContact
-from tests.cms.onboarding.support import assert_opens, boards_data
+from search.models import CouncilArea
+from tests.cms.onboarding.support import assert_opens, boards_data, finish_list, get_steps
 from tests.factories import governance as making
 from tests.factories.governance import Board
 from tests.governance.indicators.tables import build_release, set_council
@@ -33,19 +31,22 @@ URL = "/admin/set-up/boards/"
 
 
 def steps_to_do(client):
-    return [step.code for step in get_steps(client.get("/admin/").wsgi_request) if not step.is_done]
+    _, governance, _ = client.get(reverse("onboarding:launch")).context["parts"]
+    return [step.code for step in governance.steps if not step.is_done]
 
 
-def steps_without_link(client):
-    """Check that every link on the checklist leads to a screen that the user can use, and return the other steps."""
-    dashboard = client.get("/admin/")
-    without_link = []
-    for step in get_steps(dashboard.wsgi_request):
-        if f'<a href="{step.url}">{step.label}</a>' in dashboard.text:
+def steps_to_ask_for(client):
+    """Check that each step for governance leads to a screen that the user can use, or else to an email."""
+    response = client.get(reverse("onboarding:launch"))
+    addresses = {}
+    for step in response.context["parts"][1].steps:
+        if step.can_open:
+            assert f'<a href="{step.url}">{step.label}</a>' in response.text
             assert_opens(client, step.url)
-        else:
-            without_link.append(step.code)
-    return without_link
+        elif not step.is_done:
+            assert f'href="{escape(step.email_url)}"' in response.text
+            addresses[step.code] = urlsplit(step.email_url).path
+    return addresses
 
 
 def test_one_form_creates_the_boards_route_people_and_invitations(board):
@@ -116,34 +117,18 @@ def test_only_a_superuser_can_set_up_boards_and_only_once(admin, clerk):
 
 
 @pytest.mark.usefixtures("no_area")
-def test_the_checklist_follows_the_site_and_disappears_when_done(admin):
-    set_up_crisis_contacts()
+def test_the_list_follows_the_site_and_leaves_the_home_page_when_finished(admin):
     dashboard = admin.get("/admin/")
-    assert "This site has no area yet" in dashboard.text
-    assert steps_to_do(admin) == [
-        "area",
-        "settings",
-        "boards",
-        "members",
-        "local_numbers",
-        "crisis_contacts",
-        "school_terms",
-        "monitoring_officer",
-        "launch",
-        "in_force",
-        "plan",
-        "national_figures",
-    ]
-    assert steps_without_link(admin) == ["in_force", "plan", "national_figures"]
+    assert "This site has no area yet" in get_steps(admin)["area"].hint
+    later = ["members", "plan", "in_force", "draft", "national_figures", "monitoring_officer"]
+    assert steps_to_do(admin) == ["boards", *later]
+    assert steps_to_ask_for(admin) == {}
+    assert get_steps(admin)["plan"].url == URL
 
     CouncilArea.objects.create(codes=["E06000023"])
-    SiteSettings.objects.update(area_name="Bristol", council_name="Bristol City Council", contact_phone="01632 960000")
-    CrisisContact.objects.confirm(by=User.objects.get(), on=timezone.localdate())
-    admin.post(reverse("crisis_contacts:local"), {f"{slug}-phone": "0117 903 6444" for slug in LOCAL_CONTACTS})
-    SchoolTerm.objects.confirm()
-    admin.post(reverse("onboarding:launch"), {"finish": ""})
     admin.post(URL, boards_data(health_quorum=4))
-    assert steps_to_do(admin) == ["members", "monitoring_officer", "in_force", "plan", "national_figures"]
+    assert "area" not in get_steps(admin)
+    assert steps_to_do(admin) == later
 
     body = Body.objects.get(name="Health and Wellbeing Board")
     member = {"body": body.pk, "name": "Al Fox", "seat": "councillor", "voting": "on", "valid_from": "2020-01-01"}
@@ -154,27 +139,43 @@ def test_the_checklist_follows_the_site_and_disappears_when_done(admin):
     lead = Person.objects.get(user__email="lead@example.org")
     document = editions.create_document(title="Plan", slug="plan", kind="action_plan", overseen_by=body, by=lead)
     years.start_year(document=document, start_year=2030, by=lead)
-    assert steps_to_do(admin) == ["in_force", "national_figures"]
+    assert steps_to_do(admin) == ["in_force", "draft", "national_figures"]
     set_council("E08000026")
     import_release(release=read_release(io.BytesIO(build_release())), by=lead)
     clerk = Person.objects.get(user__email="clerk@example.org")
     publish(Board(body, lead, clerk, chair=None))
+    assert steps_to_do(admin) == ["draft"]
+
+    finish_list(admin)
     finished = admin.get("/admin/")
-    assert "Set up your site" not in finished.text
+    assert "Open the set-up list" in dashboard.text
+    assert "Open the set-up list" not in finished.text
     assert all("Stop using the superuser account" in page.text for page in (dashboard, finished))
 
 
-def test_the_checklist_links_only_to_what_the_superuser_can_still_do(admin):
+def test_only_a_step_that_the_reader_cannot_do_asks_someone_else(admin, board):
+    set_council("E08000026")
+    steps = ["plan", "in_force", "draft", "national_figures"]
+    assert steps_to_ask_for(admin) == dict.fromkeys(steps, "lead@example.org")
+
+    admin.force_login(User.objects.get(email="lead@example.org"))
+    assert "Open the set-up list" in admin.get("/admin/").text
+    assert steps_to_ask_for(admin) == {"monitoring_officer": "admin@example.org"}
+    assert "Ask the lead officer" not in admin.get(reverse("onboarding:launch")).text
+    admin.post(reverse("onboarding:launch"), {"finish": ""})
+    assert not completion.is_finished()
+
+
+def test_the_list_links_only_to_what_the_superuser_can_still_do(admin):
     other = making.board()
     making.adopted(other)
-    assert steps_without_link(admin) == ["boards", "members", "in_force", "plan", "national_figures"]
+    assert set(steps_to_ask_for(admin)) == {"plan"}
 
     other.lead.user.is_superuser = True
     other.lead.user.save()
     admin.force_login(other.lead.user)
-    assert steps_without_link(admin) == ["boards", "members", "national_figures"]
-    set_council("E08000026")
-    assert steps_without_link(admin) == ["boards", "members"]
+    assert steps_to_ask_for(admin) == {}
+    assert get_steps(admin)["national_figures"].is_waiting
 
 
 def test_cabinet_member_with_an_email_address_can_sign_in_to_respond(admin):

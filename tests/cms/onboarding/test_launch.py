@@ -1,4 +1,4 @@
-"""The launch checklist, and appointing the statutory officers."""
+"""The set-up list, and appointing the statutory officers."""
 
 from unittest import mock
 
@@ -20,7 +20,7 @@ from localoffer.reviews.actions.request import send_review_requests
 from search.models import UnmetNeed
 from search.query import Hit
 from tests.accounts import signed_in
-from tests.cms.onboarding.support import assert_opens
+from tests.cms.onboarding.support import assert_opens, finish_list, get_steps
 from tests.errors import raises_code
 from tests.localoffer.reviews.support import MONDAY, create_listing
 
@@ -38,26 +38,45 @@ def test_every_link_opens_for_its_reader(role, own, others, settings, tmp_path):
     client = signed_in(role)
     context = client.get(URL).context
 
-    assert own in [step.code for step in context["steps"] if not step.is_done]
-    assert others in [step.code for step in context["other_steps"]]
-    codes = {step.code for step in context["steps"] + context["other_steps"]}
-    assert {"settings", "local_numbers", "crisis_contacts"} <= codes
-    for url in {step.url for step in context["steps"]}:
+    steps = get_steps(client)
+    assert steps[own].can_open
+    assert not steps[others].can_open
+    assert {"council", "crisis_contacts"} <= set(steps)
+    for url in {step.url for step in steps.values() if step.can_open}:
         assert_opens(client, url)
     assert not any(question.answer for question in context["questions"])
     assert not UnmetNeed.objects.exists()
 
 
+def test_an_empty_site_has_three_parts_with_nothing_done_and_a_link_for_every_step(admin):
+    parts = admin.get(URL).context["parts"]
+    steps = get_steps(admin).values()
+
+    assert [part.title for part in parts] == ["A site to look at", "The boards and plan", "Going live"]
+    assert [step.code for step in steps if step.is_done or not step.can_open] == []
+
+
+def test_the_list_replaces_the_tasks_that_repeat_it_until_it_is_finished(admin):
+    titles = ("Add the council’s urgent numbers", "Update school term dates", "Fill gaps in the Local Offer")
+    before = admin.get("/admin/").text
+    finish_list(admin)
+    after = admin.get("/admin/").text
+
+    assert "urgent numbers" in before
+    assert not any(title in before for title in titles)
+    assert all(title in after for title in titles)
+
+
 def test_the_old_website_is_moved_before_local_details_are_typed(settings, tmp_path):
     settings.DATA_DIR = tmp_path
-    codes = [step.code for step in signed_in("Editor").get(URL).context["steps"]]
+    codes = list(get_steps(signed_in("Editor")))
 
     assert codes.index("starter_pages") < codes.index("old_website") < codes.index("local_details")
 
 
 def test_dashboard_runs_no_search_and_links_to_the_checklist_until_it_is_finished():
     editor = signed_in("Editor")
-    link = f'href="{URL}"'
+    link = "Open the set-up list"
     signed_in("Auditor").post(URL, {"finish": ""})
 
     with mock.patch("cms.onboarding.questions.search_page_filters", side_effect=AssertionError):
@@ -139,7 +158,7 @@ def test_waiting_times_are_a_step_until_each_has_been_checked(settings, tmp_path
     service = Service.objects.create(name="Autism assessment", organization=Organization.objects.create(name="NHS"))
 
     def get_step():
-        return next(step for step in editor.get(URL).context["steps"] if step.code == "waiting_times")
+        return get_steps(editor)["waiting_times"]
 
     assert not get_step().is_done
     editor.post(get_step().url, {f"{service.pk}-waiting_weeks": "104"})
@@ -154,7 +173,7 @@ def test_a_guide_with_a_suggested_wait_is_a_step(settings, tmp_path):
     GuideIndexPage.objects.get().add_child(instance=guide).save_revision()
 
     def get_step():
-        return next(step for step in editor.get(URL).context["steps"] if step.code == "guide_waits")
+        return get_steps(editor)["guide_waits"]
 
     assert not get_step().is_done
     editor.post(get_step().url, {f"{service.pk}-guides": guide.pk})
@@ -167,7 +186,7 @@ def test_asking_providers_is_in_progress_until_all_have_been_asked(settings, tmp
     editor = signed_in("Editor")
 
     def get_step():
-        return next(step for step in editor.get(URL).context["steps"] if step.code == "review_emails")
+        return get_steps(editor)["review_emails"]
 
     assert not get_step().is_done
     ReviewSettings.load()

@@ -15,7 +15,7 @@ from cms.bootstrap.site import create_initial_data
 from cms.models import FooterSettings
 from cms.models.approval import turn_on_approval
 from cms.repairs.safety_advice import correct_safety_advice
-from cms.starter import actions, files, home_tasks, views
+from cms.starter import actions, files, home_tasks, reading_order, views
 from cms.starter.files import LANGUAGE_HELP, START_HERE, StarterFile
 from cms.starter.selectors import get_progress
 from localoffer.models import AgePage, GuideIndexPage, GuidePage, Term, TopicIndexPage, TopicPage
@@ -145,6 +145,50 @@ def test_publish_and_next_can_be_undone(client, signed_in_editor):
 
     client.post(screen.find("button", string="Undo").parent["action"])
     assert not get("one").page.live
+
+
+def test_pages_are_read_in_the_order_of_need_with_outlines_last(shipped):
+    guides = ["accessibility-strategy", "bereavement", "checking-a-draft-ehc-plan", "free-independent-advice"]
+    shipped[:] = [REAL[key] for key in (*(f"guides/{slug}" for slug in guides), "topics/ehc-plans", START_HERE)]
+    run()
+
+    assert [starter.file.name for starter in get_progress().to_read] == [
+        "start-here",
+        "free-independent-advice",
+        "ehc-plans",
+        "checking-a-draft-ehc-plan",
+        "bereavement",
+        "accessibility-strategy",
+    ]
+    assert set(reading_order.read_first_keys()) <= set(REAL)
+
+
+@pytest.mark.parametrize("seconds", [0, 10])
+def test_ticked_pages_are_published_together_unless_they_have_changed(client, signed_in_editor, monkeypatch, seconds):
+    run()
+    monkeypatch.setattr(views, "SECONDS_PER_REQUEST", seconds)
+    boxes = BeautifulSoup(client.get(reverse("starter:index")).text, "html.parser").select("[name=ticked]")
+    assert not any(box.has_attr("checked") for box in boxes)
+    edit("one", summary="Half written")
+
+    response = client.post(reverse("starter:publish"), {"ticked": [box["value"] for box in boxes[:2]]}, follow=True)
+
+    assert [page.slug for page in GuidePage.objects.live()] == ["two"]
+    assert response.text.count("“one” is still a draft.") == 1
+    assert "Published: 1." in response.text
+
+
+def test_a_tick_cannot_publish_an_outline_or_skip_approval(client, signed_in_editor, shipped):
+    shipped.append(REAL["guides/accessibility-strategy"])
+    run()
+    turn_on_approval()
+    ticks = [get("one").tick, get("accessibility-strategy").tick, "nonsense"]
+    assert f'value="{ticks[1]}"' not in client.get(reverse("starter:index")).text
+
+    client.post(reverse("starter:publish"), {"ticked": ticks})
+
+    assert not GuidePage.objects.live().exists()
+    assert [starter.file.name for starter in get_progress().pages if starter.is_awaiting_approval] == ["one"]
 
 
 def test_saving_a_draft_returns_to_the_review(client, signed_in_editor, shipped):

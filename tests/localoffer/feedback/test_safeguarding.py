@@ -18,6 +18,7 @@ from localoffer.lib.screening import messages as screening
 from localoffer.models import Claim, Comment, CommentState, Ground, OfferSettings, SafeguardingAlert
 from signpost.dates import format_time
 from tests.accounts import client_for
+from tests.cms.onboarding.support import finish_list
 from tests.errors import raises_code
 from tests.form_messages import ALARM, EMERGENCY, POSSIBLE, ROMANIAN, TO_READ_TODAY
 from tests.localoffer.feedback.support import (
@@ -414,6 +415,7 @@ def test_a_withdrawn_disclosure_is_not_shown_at_the_senders_link(client):
 
 
 def test_a_missing_mailbox_is_a_task(admin_client):
+    finish_list(admin_client)
     assert "Add the safeguarding mailbox" not in admin_client.get("/admin/").text
 
     OfferSettings.objects.update(safeguarding_email="")

@@ -15,6 +15,7 @@ from localoffer.models import AccessFact, CheckedBy, ImportPlan, Location, Servi
 from localoffer.reviews.actions.confirm import Confirmer, confirm_access
 from localoffer.waiting_times.presenters import get_waits
 from search.pipeline.parameters import read_parameters
+from tests.cms.onboarding.support import get_steps
 from tests.localoffer.support.editors import dashboard_links, form_of
 
 pytestmark = pytest.mark.django_db
@@ -227,8 +228,7 @@ def test_the_home_page_asks_about_a_place_to_go_until_it_is_checked(editor, load
 
 def test_checking_access_is_a_launch_step(editor, load):
     def get_step():
-        steps = editor.get(reverse("onboarding:launch")).context["steps"]
-        return next(step for step in steps if step.code == "access")
+        return get_steps(editor)["access"]
 
     load(PARK)
     assert not get_step().is_done

@@ -26,6 +26,7 @@ from localoffer.schedules.timetable import get_timetable
 from localoffer.schedules.unsure import count_unsure_listings
 from localoffer.when.types import Reading
 from tests.accounts import signed_in
+from tests.cms.onboarding.support import get_steps
 from tests.localoffer.imports.support import import_csv
 from tests.localoffer.support.editors import dashboard_links, form_of
 
@@ -227,7 +228,7 @@ def test_upgrade_queues_undated_imports_with_a_guess(editor):
 
 def test_launch_checklist_counts_the_clubs_in_whats_on(editor):
     def outstanding():
-        steps = editor.get(reverse("onboarding:launch")).context["steps"]
+        steps = get_steps(editor).values()
         return {step.code for step in steps if not step.is_done} & {"times", "whats_on"}
 
     office = club(FRIDAY | {"opens_at": "09:00", "closes_at": "17:00"}, name="Office", send={})

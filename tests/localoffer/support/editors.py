@@ -35,7 +35,6 @@ def read_form(response: Any) -> dict[str, Any]:
 
 
 def dashboard_links(client: Client) -> dict[str, str]:
-    """Return {line of context: URL} for the tasks on the home page, apart from the launch checklist."""
+    """Return {line of context: URL} for the tasks on the home page."""
     page = BeautifulSoup(client.get(reverse("wagtailadmin_home")).content, "html.parser")
-    links = {task.p.text: str(task.a["href"]) for task in page.select(".home-task")}
-    return {line: url for line, url in links.items() if url != reverse("onboarding:launch")}
+    return {task.p.text: str(task.a["href"]) for task in page.select(".home-task")}

@@ -49,14 +49,21 @@ def invite(council, name, full_name, role, by="administrator"):
     council.accept_invitation(name)
 
 
+def open_step(council, name):
+    page = council.sign_in("it")
+    select(page, "Open the set-up list")
+    select(page, name)
+
+
 def rehearse(council):
     page = council.sign_in("it")
-    select(page, "Add your council’s details")
+    select(page, "Your council")
     page.fill("[name=council_name]", "City of York Council")
     page.fill("[name=contact_email]", "localoffer@example.org")
-    save(page, "Save")
+    page.uncheck("[name=add_starter_pages]")  # the editor adds them when the old website moves
+    save(page, "Save and continue")
 
-    select(council.sign_in("it"), "Set up boards and approval route")
+    open_step(council, "Set up boards and approval route")
     for name, value in BOARDS.items():
         page.fill(f"[name={name}]", value)
     save(page, "Create boards and route")
@@ -71,15 +78,18 @@ def rehearse(council):
 
 def finish_checklist(council):
     page = council.sign_in("it")
-    select(page, "Add your council’s urgent numbers")
+    select(page, "Your council")
     for number, team in enumerate(("Children’s social care", "Council housing line", "Social care, out of hours")):
         fill(page, {f"{team}: phone number": f"01904 00010{number}", f"{team}: opening hours": "Every day"})
-    save(page, "Save")
-    select(council.sign_in("it"), "Check the crisis contacts")
+    page.click(".set-up-terms summary")
+    page.check("[name=confirm_terms]")
+    page.uncheck("[name=add_starter_pages]")
+    save(page, "Save and continue")
+    assert "Still needed: safeguarding mailbox." in read(page)
+    select(page, "Check the crisis contacts")
     save(page, "Confirm contacts")
-    select(council.sign_in("it"), "Check the school term dates")
-    save(page, "Confirm term dates")
-    assert "You have completed 8 of 12 steps" in read(council.sign_in("it"))
+    select(council.sign_in("it"), "Open the set-up list")
+    assert "Completed: 3 of 7." in read(page)
 
     page = council.sign_in("administrator")
     menu(page, "Settings > System status")

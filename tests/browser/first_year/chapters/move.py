@@ -1,4 +1,4 @@
-"""21 February 2028: an editor adds the starter pages, imports the old website and finishes the launch checklist."""
+"""21 February 2028: an editor adds the starter pages, imports the old website and finishes the set-up list."""
 
 from tests.browser.first_year import old_website
 from tests.browser.first_year.chapters.boards import invite
@@ -36,7 +36,7 @@ def rehearse(council):
 
 
 def open_step(page, name):
-    menu(page, "Reports > Launch checklist")
+    menu(page, "Settings > Set up your site")
     select(page, name)
 
 
@@ -88,16 +88,16 @@ def follow_old_links(council):
 
 def finish_checklist(council, page):
     invite(council, "moderator", "Priya Lund", "Moderator")
-    open_step(page, "Enter the safeguarding team’s email address")
+    open_step(page, "Your council")
     page.fill("[name=safeguarding_email]", "safeguarding@example.org")
-    save(page, "Save")
+    save(page, "Save and continue")
     for name, details in LEGAL_PAGES.items():
         menu(page, f"Settings > Footer and legal pages > {name}")
         fill(page, details)
         save(page, "Save")
-    menu(page, "Reports > Launch checklist")
+    menu(page, "Settings > Set up your site")
     assert "No guide is found for" in read(page)
-    save(page, "Finish checklist")
+    save(page, "Finish setting up")
     assert CONTACTS["SENDIASS"] in read(council.visitor("/start-here/"))
     assert "carried out by Ebor Access" in read(council.visitor("/accessibility/"))
     assert "dpo@example.org" in read(council.visitor("/privacy/"))

@@ -12,6 +12,7 @@ from wagtail.models import ModelLogEntry
 from localoffer.models import Schedule, SchoolTerm, Season
 from localoffer.schedules.admin.school_year_form import suggest_year
 from tests.accounts import signed_in
+from tests.cms.onboarding.support import finish_list
 from tests.localoffer.support.editors import dashboard_links, form_of
 
 pytestmark = pytest.mark.usefixtures("council")
@@ -31,6 +32,7 @@ def test_warning_is_shown_until_terms_are_confirmed(client: Client, editor: Clie
     Schedule.objects.update(season=Season.TERM_TIME)
     SchoolTerm.objects.filter(starts_on__year=2028).update(note="Academies may differ")
     assert warning_shown(client) == {True}
+    finish_list(editor)
     confirm = dashboard_links(editor)["12 school terms to confirm (used for club dates)"]
     assert "Autumn term 2026, second half" in editor.get(confirm).content.decode()
 

@@ -1,0 +1,1 @@
+"""One form for what every council enters first."""

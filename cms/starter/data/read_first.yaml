@@ -1,0 +1,16 @@
+# The pages that most families need, in the order for reading them.
+- pages/start-here
+- guides/free-independent-advice
+- guides/sen-support-and-the-senco
+- guides/ask-for-an-ehc-needs-assessment
+- guides/autism-or-adhd-assessment
+- guides/if-the-council-says-no
+- guides/too-anxious-for-school
+- guides/suspension-exclusion-and-part-time-timetables
+- guides/speech-and-language
+- guides/sleep-and-eating
+- guides/travel-to-school-and-college
+- guides/short-breaks
+- guides/dla-form-under-16
+- guides/how-to-complain
+- pages/help-in-your-language
