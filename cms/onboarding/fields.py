@@ -1,7 +1,9 @@
 """One person's details, typed into a form or pasted as rows from a spreadsheet."""
 
+import hashlib
 import io
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
+from copy import copy
 from dataclasses import replace
 from typing import Any
 
@@ -22,6 +24,16 @@ COLUMNS = ("name", "organisation", "job_title", "seat", "voting", "post", "email
 ALIASES = {"email_address": "email", "full_name": "name", "organization": "organisation"}
 VOTING = {"": True, "yes": True, "y": True, "no": False, "n": False}
 MAX_PEOPLE = 200
+# Words that suggest a seat. The first seat to match is offered.
+SEAT_WORDS = {
+    Seat.COUNCILLOR: ("councillor", "cllr", "cabinet", "elected"),
+    Seat.PARENT_CARER: ("parent", "parents", "carer", "carers", "pcf"),
+    Seat.SCHOOL: ("headteacher", "teacher", "principal", "school", "schools", "college", "nursery", "senco"),
+    Seat.NHS: ("nhs", "icb", "gp", "nurse", "clinical", "paediatrician", "camhs"),
+    Seat.VOLUNTARY: ("voluntary", "charity", "vcs", "vcse"),
+    Seat.COUNCIL_OFFICER: ("council", "authority", "officer", "dcs"),
+    Seat.YOUNG_PERSON: ("young", "youth", "pupil", "student"),
+}
 
 
 class PersonForm(forms.Form):
@@ -58,6 +70,8 @@ class PeopleField(forms.CharField):
 
     def __init__(self, *, source: str = "Line", **kwargs: Any) -> None:
         self.source = source
+        # The seat that the user chose for each word that is not one.
+        self.chosen_seats: Mapping[str, str] = {}
         help_text = (
             "Paste rows from a spreadsheet, including the headings. Use Name, and Seat or Post. You can add "
             f"Organisation, Job title, Voting (yes or no) and Email. Seats: {_list_labels(SEATS)}. "
@@ -71,7 +85,7 @@ class PeopleField(forms.CharField):
         errors = []
         for row in _read_rows(text) if text else []:
             source = f"{self.source} {row.line}"
-            form = PersonForm(_get_form_data(row))
+            form = PersonForm(_get_form_data(row, self.chosen_seats))
             if messages := _describe_errors(form, row):
                 errors += [forms.ValidationError(f"{source}: {message}", code="invalid_line") for message in messages]
             else:
@@ -79,6 +93,47 @@ class PeopleField(forms.CharField):
         if errors:
             raise forms.ValidationError(errors)
         return people
+
+
+class SeatQuestionsMixin(forms.Form):
+    """After each `PeopleField`, ask which seat is meant by any word that is not one."""
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.data = copy(self.data)  # a QueryDict's copy is mutable
+        fields: dict[str, forms.Field] = {}
+        for name, field in self.fields.items():
+            fields[name] = field
+            if isinstance(field, PeopleField):
+                fields |= self._ask_about_seats(name, field)
+        self.fields = fields
+
+    def _ask_about_seats(self, name: str, field: PeopleField) -> dict[str, forms.Field]:
+        data: Any = self.data
+        questions: dict[str, forms.Field] = {}
+        chosen = {}
+        for word in _list_unknown_seats(data.get(name, "")):
+            question = f"{name}_seat_{hashlib.sha256(word.encode()).hexdigest()[:8]}"
+            choices = [("", "Select a seat"), *SEATS]
+            questions[question] = forms.ChoiceField(label=f"Seat for “{word}”", choices=choices, required=False)
+            # A seat can count towards the quorum, so a suggestion is used only once it has been shown.
+            chosen[word] = data.get(question, "")
+            data.setdefault(question, _suggest_seat(word))
+        field.chosen_seats = chosen
+        return questions
+
+
+def _list_unknown_seats(text: str) -> list[str]:
+    try:
+        words = dict.fromkeys(row.get("seat") for row in _read_rows(text)) if text else {}
+    except forms.ValidationError:
+        return []  # the field reports it
+    return [word for word in words if word and _match_choice(word, SEATS) not in Seat.values]
+
+
+def _suggest_seat(text: str) -> str:
+    words = set(normalise_heading(text).split("_"))
+    return next((seat.value for seat, clues in SEAT_WORDS.items() if words.intersection(clues)), "")
 
 
 def _read_rows(text: str) -> list[Row]:
@@ -100,9 +155,9 @@ def _read_rows(text: str) -> list[Row]:
     return rows
 
 
-def _get_form_data(row: Row) -> dict[str, Any]:
+def _get_form_data(row: Row, chosen_seats: Mapping[str, str]) -> dict[str, Any]:
     return {column: " ".join(normalise_text(row.get(column)).split()) for column in COLUMNS} | {
-        "seat": _match_choice(row.get("seat"), SEATS),
+        "seat": chosen_seats.get(row.get("seat")) or _match_choice(row.get("seat"), SEATS),
         "post": _match_choice(row.get("post"), POSTS),
         "voting": VOTING.get(row.get("voting").lower()),
     }
@@ -119,7 +174,9 @@ def _describe_errors(form: PersonForm, row: Row) -> list[str]:
     if any(is_error_value(cell) or CONTROL_CHARACTER.search(cell) for cell in row.cells):
         messages.append("A cell has a spreadsheet error or control characters. Type its value again.")
     for name, errors in form.errors.items():
-        if form.has_error(name, "invalid_choice"):
+        if name == "seat" and form.has_error(name, "invalid_choice"):
+            messages.append(f"Check the seat for “{row.get(name)}” below. The rest of your list is kept.")
+        elif form.has_error(name, "invalid_choice"):
             messages.append(f"“{row.get(name)}” is not a {name}. Use one from the list.")
         elif form.has_error(name, "required"):
             messages.append(f"Enter a {name}.")

@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from cms.onboarding.actions.boards import CALL_IN_DAYS, NewBoard
 from cms.onboarding.actions.people import NewPerson
-from cms.onboarding.fields import SEATS, PeopleField, PersonForm
+from cms.onboarding.fields import SEATS, PeopleField, PersonForm, SeatQuestionsMixin
 from governance.models import COUNCIL_WIDE, Appointment, Body, LegalKind, Post, Seat
 from governance.ui.fields import DayInput
 
@@ -28,8 +28,8 @@ class AddPersonForm(BodyForm, PersonForm):
     pass
 
 
-class PastePeopleForm(BodyForm):
-    intro = "If any line has a problem, nobody is added."
+class PastePeopleForm(SeatQuestionsMixin, BodyForm):
+    intro = "If a line needs checking, your list stays here until you have settled it."
 
     people = PeopleField(label="Members and officers")
 
@@ -82,7 +82,7 @@ def _record_field() -> forms.ChoiceField:
     )
 
 
-class BoardsForm(forms.Form):
+class BoardsForm(SeatQuestionsMixin):
     valid_from = forms.DateField(
         label="Start date",
         widget=DayInput(),
@@ -140,7 +140,7 @@ class BoardsForm(forms.Form):
         super().__init__(*args, **kwargs)
         # The fields that are hidden, and ignored, for a body that another team runs.
         self.run_here_fields = [
-            name for name in self.fields if name.endswith(("_quorum", "_members")) or "_chair_" in name
+            name for name in self.fields if any(part in name for part in ("_quorum", "_members", "_chair_"))
         ]
 
     def _is_external(self, key: str) -> bool:

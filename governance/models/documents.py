@@ -214,6 +214,7 @@ class PriorApproval(Ledgered):
     """A file and the details of its approval, as one officer sent them for another to check.
 
     Accepting it creates the edition. Each correction is a new row, so the public one stays until that is accepted.
+    Until then, `edition` is empty, or is the draft that holds a plan imported with it.
     """
 
     class State(models.TextChoices):
@@ -272,6 +273,11 @@ class PriorApproval(Ledgered):
     @property
     def is_open(self) -> bool:
         return self.state in self.OPEN
+
+    @property
+    def draft(self) -> Edition | None:
+        """The draft whose plan becomes public when this is accepted."""
+        return self.edition if self.edition and self.edition.page_id else None
 
     @property
     def is_accepted(self) -> bool:

@@ -3,7 +3,7 @@
 from django.urls import URLResolver, include, path
 from wagtail import hooks
 
-from governance.overview import registers
+from governance.overview import plan_import, registers
 from governance.overview.home import next_meeting, own_actions
 from governance.overview.home import views as home_views
 from governance.overview.tracker import views as tracker_views
@@ -28,6 +28,7 @@ site.admin_urls.add(
     path("", home_views.index, name="desk"),
     path("editions/", tracker_views.tracker, name="editions"),
     path("actions/<slug:kind>/<int:pk>/<slug:name>/", button_views.open_action, name="act"),
+    path("imports/plan/", plan_import.ImportPlanView.as_view(), name="import-plan"),
     path("registers/", registers.registers, name="registers"),
 )
 

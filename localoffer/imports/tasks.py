@@ -1,5 +1,7 @@
 """Load, apply and undo large imports in the task queue. Each task can be run again after an interruption."""
 
+from typing import Any
+
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import transaction
 from django_tasks import task
@@ -45,8 +47,9 @@ def enqueue_loading(plan: ImportPlan) -> None:
 
 
 @transaction.atomic
-def enqueue_refresh(plan: ImportPlan) -> None:
-    if ImportPlan.objects.filter(pk=plan.pk, state=PlanState.WAITING).update(state=PlanState.READING, rows_read=0):
+def enqueue_refresh(plan: ImportPlan, *, then_applied_by: Any = None) -> None:
+    waiting = ImportPlan.objects.filter(pk=plan.pk, state=PlanState.WAITING)
+    if waiting.update(state=PlanState.READING, rows_read=0, applied_by=then_applied_by):
         refresh_import.enqueue(plan_id=plan.pk)
 
 
@@ -78,6 +81,8 @@ def load_import(*, plan_id: int) -> None:
 def refresh_import(*, plan_id: int) -> None:
     if plan := ImportPlan.objects.filter(pk=plan_id, state=PlanState.READING).first():
         refresh_plan(plan)
+        if plan.applied_by:
+            enqueue_apply(plan=plan, by=plan.applied_by)
 
 
 @task(backend=BACKEND, queue_name=IMPORT_QUEUE)

@@ -7,7 +7,7 @@ from typing import IO, Any
 from uuid import uuid4
 
 from django import forms
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import redirect
 from django.utils.http import urlencode
 from django.views.generic import View
@@ -37,8 +37,9 @@ class ImportView(WagtailAdminTemplateMixin, View):
 
     template_name = "signpost/import.html"
     header_icon = "upload"
-    # The upload form, which must have a field called `file`.
+    # The upload form, and its field for the file to import.
     form_class: type[forms.Form]
+    file_field = "file"
     intro = ""
     confirm_label = "Confirm import"
     success_message = "Imported. {summary}."
@@ -63,6 +64,10 @@ class ImportView(WagtailAdminTemplateMixin, View):
     def get_options_form(self, data: Any) -> forms.Form:
         """Return the form for choices that depend on the file. If it has fields, it is shown before the preview."""
         return forms.Form(data)
+
+    def is_matched(self, options: Any) -> bool:
+        """Return whether the options form suggests every answer, so that the preview can come first."""
+        return False
 
     def get_preview_key(self, options: forms.Form) -> str:
         """Return text that changes whenever the user must see a new preview before confirming."""
@@ -105,7 +110,7 @@ class ImportView(WagtailAdminTemplateMixin, View):
     def _start_import(self, is_post: bool) -> HttpResponse:
         form = self.get_form(self.request.POST, self.request.FILES) if is_post else self.get_form()
         if form.is_valid():
-            file = form.cleaned_data["file"]
+            file = form.cleaned_data[self.file_field]
             self.details = {"file_name": file.name, **self.get_details(form)}
             self.token = uuid4().hex
             self.upload.save(file, self.details)
@@ -121,7 +126,7 @@ class ImportView(WagtailAdminTemplateMixin, View):
 
     def _continue_import(self, is_post: bool) -> HttpResponse:
         self.details = self.upload.read_details()
-        options = self.get_options_form(self.request.POST if is_post else None)
+        options = self.get_options_form(self.request.POST if is_post else self._get_matched_options())
         if not options.is_valid():
             return self.render(form=options)
         # Import only what was previewed. Changed choices get a new preview.
@@ -132,6 +137,17 @@ class ImportView(WagtailAdminTemplateMixin, View):
             return self.render(form=options, preview=result, choices=choices)
         messages.success(self.request, self.success_message.format(summary=result.summary))
         return self.render(imported=result) if self.warnings else redirect(result.url)
+
+    def _get_matched_options(self) -> QueryDict | None:
+        """Return what the options form would post if nobody changed it, or None if it must be shown."""
+        options = self.get_options_form(None)
+        if not self.is_matched(options):
+            return None
+        data = QueryDict(mutable=True)
+        for field in options:
+            value = field.value() or ""
+            data.setlist(field.html_name, value if isinstance(value, list) else [value])
+        return data
 
     def _try_import(self, options: forms.Form, *, errors_to: forms.Form, dry_run: bool) -> ImportResult | None:
         try:

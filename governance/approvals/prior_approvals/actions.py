@@ -11,9 +11,9 @@ from governance.approvals.actions.historic import import_edition
 from governance.approvals.prior_approvals import emails, permissions, selectors, validators
 from governance.core.ledger import chain
 from governance.core.permissions import validate_document_lead
-from governance.documents.actions.editions import create_document
+from governance.documents.actions.editions import create_document, mark_discarded
 from governance.exceptions import raise_if_errors, validate_reason
-from governance.models import Document, Edition, KeptFile, Person, PriorApproval
+from governance.models import Document, Edition, KeptFile, Person, PlanYear, PriorApproval
 from governance.plan.actions import years
 from governance.plan.validators import validate_fields
 from governance.signals import record_changed
@@ -24,10 +24,12 @@ State = PriorApproval.State
 _SOURCE = "The council’s earlier records"
 
 
-def add_document(*, document: Document, file: KeptFile, by: Person, **details: Any) -> PriorApproval:
+def add_document(
+    *, document: Document, file: KeptFile, by: Person, draft: Edition | None = None, **details: Any
+) -> PriorApproval:
     """Send a document for a second officer to check, creating `document` if it is unsaved.
 
-    `details` are those in `PriorApproval.DETAIL_FIELDS`.
+    `details` are those in `PriorApproval.DETAIL_FIELDS`. Accepting it also publishes the plan of `draft`.
     """
     with chain.write_transaction():
         if not document.pk:
@@ -39,7 +41,7 @@ def add_document(*, document: Document, file: KeptFile, by: Person, **details: A
                 by=by,
             )
         raise_if_errors(validate_add(document=document, by=by))
-        return _send(PriorApproval(document=document, file=file), details, by)
+        return _send(PriorApproval(document=document, edition=draft, file=file), details, by)
 
 
 def validate_add(*, document: Document, by: Person) -> list[str]:
@@ -57,7 +59,7 @@ def correct_document(
             document=approval.document,
             edition=approval.edition,
             file=file or approval.file,
-            is_correction=approval.edition is not None,
+            is_correction=approval.edition is not None and approval.draft is None,
             reason=reason,
         )
         if approval.is_open:
@@ -90,6 +92,8 @@ def accept_document(*, approval: PriorApproval, by: Person, source: str = _SOURC
         raise_if_errors(validate_accept(approval=approval, by=by))
         for previous in approval.document.prior_approvals.filter(state=State.ACCEPTED):
             _set_state(previous, State.REPLACED, by)
+        if draft := approval.draft:
+            approval.edition = _replace_draft(approval, draft, source, by)
         approval.edition = approval.edition or _create_edition(approval, source, excerpt, by)
         _copy_details(approval, approval.edition, by)
         _save_check(approval, State.ACCEPTED, by)
@@ -100,7 +104,9 @@ def accept_document(*, approval: PriorApproval, by: Person, source: str = _SOURC
 def validate_accept(*, approval: PriorApproval, by: Person) -> list[str]:
     errors = validate_return(approval=approval, by=by) + validators.validate_file(approval.file)
     errors += validators.validate_approved_before_record(approval)
-    if approval.edition_id is None:
+    if approval.draft:
+        errors += validators.validate_draft(approval.draft)
+    if approval.edition_id is None or approval.draft:
         errors += validators.validate_document(approval.document)
     return errors
 
@@ -128,6 +134,8 @@ def withdraw_document(*, approval: PriorApproval, reason: str, by: Person) -> Pr
             edition.state = EditionState.WITHDRAWN
             chain.save_with_entry(edition, action="edition.withdrawn", by=by)
             record_changed.send(sender=Edition, pk=edition.pk)
+        if draft := approval.draft:
+            _unlink_draft(approval, draft, by)
         approval.closing_reason = reason
         return _set_state(approval, State.WITHDRAWN, by)
 
@@ -186,6 +194,24 @@ def _create_edition(approval: PriorApproval, source: str, excerpt: str, by: Pers
         draft.predecessor = edition
         chain.save_with_entry(draft, action="edition.amended", by=by)
     return edition
+
+
+def _replace_draft(approval: PriorApproval, draft: Edition, source: str, by: Person) -> Edition:
+    """Create the edition in force, and move the draft's plan to it."""
+    year = PlanYear.objects.get(edition=draft)
+    _unlink_draft(approval, draft, by)
+    mark_discarded(edition=draft, reason="Its plan was accepted as already approved.", by=by)
+    year.edition = _create_edition(approval, source, "", by)
+    chain.save_with_entry(year, action="planyear.changed", by=by)
+    return year.edition
+
+
+def _unlink_draft(approval: PriorApproval, draft: Edition, by: Person) -> None:
+    """Leave the draft with no versions to check. The caller saves `approval`."""
+    approval.edition = None
+    for earlier in draft.prior_approvals.exclude(pk=approval.pk):
+        earlier.edition = None
+        chain.save_with_entry(earlier, action="priorapproval.linked", by=by)
 
 
 def _choose_slug(approval: PriorApproval) -> str:

@@ -7,7 +7,8 @@ from governance.core.files import storage
 from governance.core.files.text import read_file_text
 from governance.core.ledger import chain
 from governance.documents.approval_status import BEGUN
-from governance.models import Body, Document, Edition, KeptFile, PriorApproval
+from governance.models import Body, Document, Edition, KeptFile, PlanAction, PriorApproval
+from governance.plan import selectors as plan_selectors
 from governance.privacy.redaction import report_files
 
 
@@ -45,6 +46,13 @@ def get_eligible_documents() -> QuerySet[Document]:
     """Return the documents with no edition that has been in force or submitted here."""
     governed = Edition.objects.filter(Q(state__in=BEGUN) | Q(passages__submissions__pin__isnull=False))
     return Document.objects.exclude(pk__in=governed.values("document"))
+
+
+def list_draft_actions(approval: PriorApproval) -> list[PlanAction]:
+    """Return the actions that become public when it is accepted."""
+    if approval.draft is None:
+        return []
+    return list(plan_selectors.actions().filter(priority__year__edition=approval.draft).select_related("priority"))
 
 
 def list_named_bodies(approval: PriorApproval) -> list[Body]:

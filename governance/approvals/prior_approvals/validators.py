@@ -7,8 +7,9 @@ from django.utils import timezone
 from governance.approvals.actions.historic import EARLIEST
 from governance.approvals.prior_approvals import selectors
 from governance.bodies import record_start
-from governance.models import Document, KeptFile, PriorApproval
+from governance.models import Document, Edition, KeptFile, PriorApproval
 from governance.plan.validators import validate_plan_dates
+from governance.states import EditionState
 from signpost.errors import ErrorDetail
 
 EXTENSIONS = (".pdf", ".docx")
@@ -28,6 +29,13 @@ def validate_document(document: Document) -> list[str]:
         "Start a draft and take it to the boards instead."
     )
     return [ErrorDetail(message, code="already_governed")]
+
+
+def validate_draft(draft: Edition) -> list[str]:
+    if draft.state == EditionState.DRAFTING and not draft.pins.exists():
+        return []
+    message = "The imported plan has since been shared, submitted or discarded. The lead officer can withdraw this."
+    return [ErrorDetail(message, code="draft_moved_on")]
 
 
 def validate_file_name(name: str) -> list[str]:

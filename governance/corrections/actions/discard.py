@@ -7,11 +7,11 @@ from collections.abc import Iterator
 from typing import Any
 
 from django.db.models import Q
-from wagtail.models import Page
 
 from governance.approvals import selectors as approval_selectors
 from governance.core.ledger import chain
 from governance.core.permissions import validate_clerk, validate_document_lead
+from governance.documents.actions import editions
 from governance.exceptions import raise_if_errors, validate_reason
 from governance.meetings.actions import agenda
 from governance.models import (
@@ -28,7 +28,6 @@ from governance.models import (
     Workshop,
 )
 from governance.plan.actions import content
-from governance.signals import draft_discarded
 from governance.states import EditionState, MeetingState
 from signpost.errors import ErrorDetail
 
@@ -74,14 +73,7 @@ def discard_draft(*, edition: Edition, reason: str, by: Person, with_document: b
         for row in _list_contents(edition):
             row.is_removed = True
             chain.save_with_entry(row, action=f"{row._meta.model_name}.removed", by=by)
-        edition.state = EditionState.DISCARDED
-        edition.slug = f"discarded-edition-{edition.pk}"
-        chain.save_with_entry(edition, action="edition.discarded", by=by, why=reason)
-        if page := edition.page:
-            # Page.save() would announce the new slug, and so redirect the old URL.
-            page.slug = edition.slug
-            Page.objects.filter(pk=page.pk).update(slug=page.slug, url_path=page.set_url_path(page.get_parent()))
-            draft_discarded.send(sender=Edition, page=page)
+        editions.mark_discarded(edition=edition, reason=reason, by=by)
         if with_document:
             discard_document(document=edition.document, reason=reason, by=by)
         return edition

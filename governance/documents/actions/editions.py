@@ -20,7 +20,7 @@ from governance.documents.pages import GovernedPage
 from governance.exceptions import ActionError, raise_if_errors
 from governance.models import CLOSED, Appointment, Body, Document, Edition, Person, Post, Submission
 from governance.privacy.hiding.reader import unredacted
-from governance.signals import edition_copied, record_changed
+from governance.signals import draft_discarded, edition_copied, record_changed
 from governance.states import EditionState
 from signpost.errors import ErrorDetail
 
@@ -328,6 +328,19 @@ def rename_first_draft(*, edition: Edition, title: str, by: Actor) -> None:
         page.save_revision(user=by.user if isinstance(by, Person) else None)
         chain.save_with_entry(edition.document, action="document.amended", by=by)
         chain.save_with_entry(edition, action="edition.amended", by=by)
+
+
+def mark_discarded(*, edition: Edition, reason: str, by: Person) -> None:
+    """Hide a draft and its page, and free its slug. The caller checks who `by` is."""
+    with chain.write_transaction():
+        edition.state = EditionState.DISCARDED
+        edition.slug = f"discarded-edition-{edition.pk}"
+        chain.save_with_entry(edition, action="edition.discarded", by=by, why=reason)
+        if page := edition.page:
+            # Page.save() would announce the new slug, and so redirect the old URL.
+            page.slug = edition.slug
+            Page.objects.filter(pk=page.pk).update(slug=page.slug, url_path=page.set_url_path(page.get_parent()))
+            draft_discarded.send(sender=Edition, page=page)
 
 
 def validate_amend_edition(

@@ -297,9 +297,12 @@ class ImportForm(TextLimitsMixin, forms.Form):
             choices=[("", "Choose a column"), *((name, name) for name in layout.columns)],
             initial=dfe.find_label(indicator.import_column, layout.columns),
         )
+        self.repeats_last_import = bool(self.fields["column"].initial)
         for name, heading in self.filter_fields.items():
             choices = [value for value in layout.filters[heading] if value]
             remembered = dfe.find_label(indicator.import_filters.get(heading, ""), choices)
+            if heading in indicator.import_filters and not remembered:
+                self.repeats_last_import = False
             self.fields[name] = forms.ChoiceField(
                 label=f"Filter: {heading}",
                 required=False,

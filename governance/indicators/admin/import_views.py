@@ -95,6 +95,9 @@ class ReadingsImportView(IndicatorImportView):
     def get_options_form(self, data: Any) -> ImportForm:
         return ImportForm(data, layout=dfe.Layout(**self.details["layout"]), indicator=self.indicator)
 
+    def is_matched(self, options: ImportForm) -> bool:
+        return options.repeats_last_import
+
     def run(self, file: IO[bytes], options: Any, *, dry_run: bool) -> ImportResult:
         extract = dfe.read_extract(file, column=options.cleaned_data["column"], filters=options.get_filters())
         doubt = units.describe_unit_doubt(extract, self.indicator)

@@ -34,6 +34,19 @@ def iter_correction_steps(facts: SharedFacts, today: date) -> Iterator[EditionSt
         yield _check_correction(edition, correction, today)
 
 
+def find_import_step(facts: SharedFacts, today: date) -> EditionStep | None:
+    """Return the step of a draft plan that was imported as already approved."""
+    approval = facts.loader.prior_approvals.get(facts.edition.pk)
+    if approval is None:
+        return None
+    return replace(
+        _check_upload(facts.edition, approval, today),
+        heading=approval.get_state_display(),
+        detail="This plan was imported as already approved. It becomes public when the clerk accepts it.",
+        links=[link("Open the approved plan", get_detail_url(approval))],
+    )
+
+
 def _check_correction(edition: Edition, correction: TextCorrection, today: date) -> EditionStep:
     sent_on = timezone.localdate(correction.pin.pinned_at)
     sent = f"The correction sent on {format_date(sent_on)}"

@@ -23,7 +23,7 @@ def iter_steps(facts: SharedFacts, today: date, *, officer: Officer | None = Non
     """
     edition = facts.edition
     if facts.is_draft:
-        yield drafts.get_step(facts, today)
+        yield approved.find_import_step(facts, today) or drafts.get_step(facts, today)
         return
     if call_in := call_in_steps.find_call_in_step(facts, today):
         yield call_in

@@ -4,7 +4,7 @@ from datetime import date
 from itertools import count
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.utils.text import slugify
 
 from governance.core.ledger import chain
@@ -92,7 +92,7 @@ def start_plan(
     provenance: Edition.Provenance = Edition.Provenance.OURS,
 ) -> PlanYear:
     """Start an empty plan with its own dates, in a new document, so that it can run beside other plans."""
-    slug = slug or slugify(title)[:60].strip("-")
+    slug = slug or slugify_title(title)
     with chain.write_transaction():
         year = PlanYear(
             title=title,
@@ -112,6 +112,22 @@ def start_plan(
             document=document, title=title, period=year.label, period_ends=ends_on, provenance=provenance, by=by
         )
         return chain.save_with_entry(year, action="planyear.created", by=by)
+
+
+def slugify_title(title: str) -> str:
+    return slugify(title)[:60].strip("-")
+
+
+def start_plan_for_dates(*, title: str, starts_on: date, ends_on: date, overseen_by: Body, by: Person) -> PlanYear:
+    """Start an empty plan in a new document. An academic year begins the annual plans if there are none."""
+    academic = AcademicYear.containing(starts_on)
+    if (starts_on, ends_on) != (academic.first, academic.last) or annual_plans().exists():
+        return start_plan(title=title, starts_on=starts_on, ends_on=ends_on, overseen_by=overseen_by, by=by)
+    with chain.write_transaction():
+        document = editions.create_document(
+            title=title, slug=slugify_title(title), kind=Document.Kind.ACTION_PLAN, overseen_by=overseen_by, by=by
+        )
+        return start_year(document=document, start_year=academic.begins, by=by)
 
 
 def annual_plans() -> QuerySet[PlanYear]:
@@ -143,7 +159,8 @@ def save_existing_plan(*, edition: Edition, starts_on: date, ends_on: date, by: 
     actions and progress.
     """
     with chain.write_transaction():
-        plans = PlanYear.objects.filter(edition__document=edition.document_id, edition__prior_approvals__isnull=False)
+        was_added = Q(edition__document=edition.document_id, edition__prior_approvals__isnull=False)
+        plans = PlanYear.objects.filter(Q(edition=edition) | was_added)
         year = plans.first() or PlanYear(review_updates=True)
         action = "planyear.changed" if year.pk else "planyear.created"
         academic = AcademicYear.containing(starts_on)

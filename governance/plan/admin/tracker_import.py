@@ -14,7 +14,7 @@ from governance.lib import action_statuses
 from governance.lib.csv_export import csv_response
 from governance.models import PlanYear
 from governance.plan.imports import actions as tracker_actions
-from governance.plan.imports.columns import LABELS, guess_columns, guess_sheets, open_tracker
+from governance.plan.imports.columns import LABELS, guess_columns, guess_sheets, open_tracker, validate_columns
 from governance.plan.imports.preview import Preview, Question
 from governance.plan.imports.reader import read_actions
 from governance.ui.base import read_only_view
@@ -29,19 +29,21 @@ from signpost.tables.mapping import ColumnMappingForm, sample_values
 from signpost.tables.sheets import Sheet
 
 
-class UploadForm(forms.Form):
-    file = forms.FileField(
-        label="CSV or Excel file",
-        widget=forms.FileInput({"accept": ".csv,.tsv,.txt,.xlsx"}),
-        validators=[FileSizeValidator(limits.MAX_GOVERNANCE_IMPORT_UPLOAD_BYTES)],
-    )
+class TrackerField(forms.FileField):
+    widget = forms.FileInput({"accept": ".csv,.tsv,.txt,.xlsx"})
+    default_validators = [FileSizeValidator(limits.MAX_GOVERNANCE_IMPORT_UPLOAD_BYTES)]
 
-    def clean_file(self) -> Any:
+    def clean(self, data: Any, initial: Any = None) -> Any:
+        upload = super().clean(data, initial)
         try:
-            open_tracker(self.cleaned_data["file"].file)
+            open_tracker(upload.file)
         except UnreadableInputError as error:
             raise forms.ValidationError(str(error), code=error.code) from error
-        return self.cleaned_data["file"]
+        return upload
+
+
+class UploadForm(forms.Form):
+    file = TrackerField(label="CSV or Excel file")
 
 
 class TrackerForm(ColumnMappingForm):
@@ -51,6 +53,7 @@ class TrackerForm(ColumnMappingForm):
         names = (data and data.getlist("sheets")) or [sheet.name for sheet in guess_sheets(sheets)]
         chosen = [sheet for sheet in sheets if sheet.name in names]
         guessed = guess_columns(chosen)
+        self.is_matched = all(guessed.values()) and not validate_columns(chosen, guessed)
         samples = sample_values(guessed, (row.cells for sheet in chosen for row in sheet.rows))
         # Each choice of sheets has its own columns, which start with their guesses.
         self.sheet_numbers = "-".join(str(sheets.index(sheet)) for sheet in chosen)
@@ -101,7 +104,7 @@ class ColoursForm(forms.Form):
 class ActionsImportView(GovernanceImportView):
     page_title = confirm_label = "Import actions"
     template_name = "governance/admin/plan/tracker_import/upload.html"
-    form_class = UploadForm
+    form_class: type[forms.Form] = UploadForm
     success_message = "Tracker imported: {summary}."
     preview: Preview | None = None
 
@@ -127,6 +130,9 @@ class ActionsImportView(GovernanceImportView):
     def get_options_form(self, data: Any) -> forms.Form:
         return TrackerForm(data, sheets=self.sheets)
 
+    def is_matched(self, options: TrackerForm) -> bool:
+        return options.is_matched
+
     def get_choices(self, options: Any) -> dict[str, Any]:
         return {
             "sheet_names": options.cleaned_data.get("sheets"),
@@ -147,15 +153,18 @@ class ActionsImportView(GovernanceImportView):
         return self.preview
 
     def run(self, file: IO[bytes], options: forms.Form, *, dry_run: bool) -> ImportResult:
-        if dry_run:
-            preview = self.read(options)
-            raise_if_errors(preview.errors)
-            if "confirm" in self.request.POST:
-                self.warnings.append("The preview has changed. Check it, then select Import actions again.")
-            self.warnings += preview.warnings
-        else:
-            preview = tracker_actions.import_actions(year=self.year, file=file, by=self.by, **self.get_choices(options))
-        return ImportResult(preview.summary, self.year_url, preview.actions)
+        if not dry_run:
+            return self.save(file, self.get_choices(options))
+        preview = self.read(options)
+        raise_if_errors(preview.errors)
+        if "confirm" in self.request.POST:
+            self.warnings.append(f"The preview has changed. Check it, then select {self.confirm_label} again.")
+        self.warnings += preview.warnings
+        return ImportResult(preview.summary, url="", rows=preview.actions)
+
+    def save(self, file: IO[bytes], choices: dict[str, Any]) -> ImportResult:
+        preview = tracker_actions.import_actions(year=self.year, file=file, by=self.by, **choices)
+        return ImportResult(preview.summary, self.year_url)
 
 
 @read_only_view

@@ -26,7 +26,7 @@ class PriorityMatcher:
         self.year = year
         self.actions = actions
         self.preview = preview
-        self.priorities = list(selectors.priorities(year))
+        self.priorities = list(selectors.priorities(year)) if year.pk else []
 
     def match(self, rows: list[TrackerRow]) -> dict[str, Priority]:
         """Return the priority for each row's `place`, leaving out those that have an error."""

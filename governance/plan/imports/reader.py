@@ -38,7 +38,7 @@ def read_actions(
     columns: Mapping[str, str] | None = None,
     answers: dict[str, str] | None = None,
 ) -> Preview:
-    """The sheets to read and their columns are guessed unless given. Raises UnreadableInputError."""
+    """The sheets to read and their columns are guessed unless given. `year` may be unsaved. Raises UnreadableInputError."""
     chosen = [sheet for sheet in sheets if sheet.name in sheet_names] if sheet_names else guess_sheets(sheets)
     columns = columns or guess_columns(chosen)
     if errors := validate_columns(chosen, columns):
@@ -59,7 +59,7 @@ def read_actions(
     ]
     if not rows:
         raise UnreadableInputError("The file has no actions.", code="no_rows")
-    existing = list(selectors.actions().filter(priority__year=year).select_related("owner", "priority"))
+    existing = list(selectors.actions().filter(priority__year=year.pk).select_related("owner", "priority"))
     priorities = PriorityMatcher(year, existing, preview).match(rows)
     preview.actions = [ImportedAction(row, priorities[row.place]) for row in rows if row.place in priorities]
     _complete_references(preview)

@@ -13,6 +13,7 @@ from django.utils import timezone
 
 from localoffer.exceptions import ActionError
 from localoffer.imports.actions.consent import record_consent
+from localoffer.imports.actions.plan import delete_upload
 from localoffer.imports.edits import spreadsheet
 from localoffer.imports.exceptions import InvalidRowError
 from localoffer.imports.preview.categories import save_mappings
@@ -60,6 +61,8 @@ def begin_apply(*, plan: ImportPlan, by: AbstractBaseUser | None) -> None:
     if not plans.update(state=PlanState.APPLYING, applied_by=by):
         raise PlanStateError("This import is no longer awaiting review.", code="not_awaiting_review")
     plan.refresh_from_db()
+    delete_upload(plan)
+    plan.save(update_fields=["file"])
 
 
 @ignore_other_writers()

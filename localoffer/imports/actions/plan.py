@@ -13,12 +13,14 @@ from django.core.files.base import ContentFile
 from django.db.models import F, OuterRef, Q, Subquery
 from django.utils import timezone
 
+from localoffer.exceptions import ActionError
 from localoffer.imports.actions.hide import hide_before_review
 from localoffer.imports.diff import format_value
 from localoffer.imports.duplicates import DuplicateFinder, is_near_certain
 from localoffer.imports.edits.spreadsheet import read_spreadsheet
 from localoffer.imports.exceptions import InvalidRowError
 from localoffer.imports.feeds.client import FeedClient
+from localoffer.imports.formats import csv_table, outpost_csv
 from localoffer.imports.formats.csv_table import UnmappedColumnsError
 from localoffer.imports.formats.warnings import WarningLog
 from localoffer.imports.preview.categories import CategoryCollector
@@ -69,6 +71,30 @@ def discard(plan: ImportPlan) -> None:
 def delete_upload(plan: ImportPlan) -> None:
     if plan.file:
         plan.file.delete(save=False)
+        plan.file = ""
+
+
+def read_columns(plan: ImportPlan) -> dict[str, list[str]]:
+    """Return sample values by heading, or nothing unless the upload is a table whose columns an editor can map."""
+    if not plan.file or plan.is_bulk_change:
+        return {}
+    try:
+        with plan.file.storage.open(str(plan.file.name), "rb") as file:
+            if not csv_table.is_table(file, str(plan.file.name)):
+                return {}
+            columns = csv_table.sample_columns(file, plan.source.columns)
+    except UnreadableInputError:
+        return {}
+    return {} if outpost_csv.is_export(columns) or not any(columns.values()) else columns
+
+
+def restart_plan(plan: ImportPlan, *, by: AbstractBaseUser) -> ImportPlan:
+    """Replace a plan that awaits review with an empty one for the same upload."""
+    if not ImportPlan.objects.filter(pk=plan.pk, state=PlanState.WAITING).update(state=PlanState.COLUMNS, file=""):
+        raise ActionError("This import is no longer awaiting review.", code="not_awaiting_review")
+    return create_plan(
+        source=plan.source, place=plan.place, by=by, file=plan.file.name, accepts_suggestions=plan.accepts_suggestions
+    )
 
 
 def store_remote_csv(plan: ImportPlan, client: FeedClient) -> None:
@@ -114,8 +140,9 @@ def populate_plan(
         if plan.file:
             with plan.file.open("rb") as file:
                 plan.trouble = "\n".join(warn_about_accents(file) + plan.warnings)
-        delete_upload(plan)
-        plan.file = ""
+        # A table stays until the review ends, so that its columns can be changed.
+        if not read_columns(plan):
+            delete_upload(plan)
         source.last_read_on = dates.today()
         source.save(update_fields=["last_read_on"])
     plan.save()

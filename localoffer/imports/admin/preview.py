@@ -14,13 +14,15 @@ from django.views.generic.detail import SingleObjectMixin
 from wagtail.admin import messages
 
 from localoffer.imports import tasks
-from localoffer.imports.actions.apply import set_row_choice
+from localoffer.imports.actions.apply import PlanStateError, set_row_choice
 from localoffer.imports.actions.plan import (
+    compute_digest,
     has_many_missing,
     is_empty,
 )
 from localoffer.imports.actions.refresh import refresh_plan
 from localoffer.imports.admin.base import ProgressMixin, get_plan_title
+from localoffer.imports.admin.confirm import apply_plan, describe_effects
 from localoffer.imports.preview.forms import DecisionsForm
 from localoffer.imports.preview.presenters import FIGURES, Headline, present_rows
 from localoffer.imports.sections import Section, describe_outcomes, get_sections, summarize_schools
@@ -90,6 +92,9 @@ class PlanView(ProgressMixin, BaseAdminView, SingleObjectMixin, TemplateView):
             kwargs["duplicate_count"] = counts["duplicates"]
             if "form" not in kwargs:
                 kwargs["form"] = DecisionsForm(plan=self.object)
+        if self.object.state == PlanState.WAITING:
+            kwargs["effects"] = describe_effects(self.object)
+            kwargs["effects_digest"] = compute_digest(kwargs["effects"])
         tabs = [(code, self.sections[code].label, count, code == show) for code, count in counts.items() if count]
         return super().get_context_data(
             rows=page,
@@ -121,6 +126,10 @@ class PlanView(ProgressMixin, BaseAdminView, SingleObjectMixin, TemplateView):
             messages.error(request, "This import is no longer awaiting review.")
             return redirect("imports:plan", self.object.pk)
         data = request.POST
+        should_apply = "apply" in data
+        if should_apply and self._is_out_of_date():
+            messages.error(request, "Nothing was saved, because someone changed this import. Check it again.")
+            return redirect(request.get_full_path())
         show = data.get("show", "")
         _save_choices(self.object.rows.filter(pk__in=data.getlist("row")), data)
         if data.get("all") and show in self.sections:
@@ -131,22 +140,33 @@ class PlanView(ProgressMixin, BaseAdminView, SingleObjectMixin, TemplateView):
             if not form.is_valid():
                 messages.error(request, "Your answers could not be saved. Correct the error under Decisions.")
                 return self.render_to_response(self.get_context_data(form=form))
-            self._save_decisions(form)
-        if "apply" in data:
-            return redirect("imports:apply", self.object.pk)
-        if "go" in data:
-            return redirect(f"{request.path}?{data['go'].removeprefix('?')}#rows-section")
-        messages.success(request, "Your choices have been saved.")
-        return redirect(request.get_full_path())
+            form.save()
+            if form.changes_rows and tasks.should_queue_changes(self.object):
+                tasks.enqueue_refresh(self.object, then_applied_by=request.user if should_apply else None)
+                return redirect(self._get_next_url())
+            if form.changes_rows:
+                refresh_plan(self.object)
+        if should_apply:
+            self._apply()
+        elif "go" not in data:
+            messages.success(request, "Your choices have been saved.")
+        return redirect(self._get_next_url())
 
-    def _save_decisions(self, form: DecisionsForm) -> None:
-        form.save()
-        if not form.changes_rows:
-            return
-        if tasks.should_queue_changes(self.object):
-            tasks.enqueue_refresh(self.object)
-        else:
-            refresh_plan(self.object)
+    def _is_out_of_date(self) -> bool:
+        current = compute_digest(describe_effects(self.object))
+        return self.request.POST.get("effects", current) != current
+
+    def _apply(self) -> None:
+        try:
+            apply_plan(self.request, self.object)
+        except PlanStateError as error:
+            messages.error(self.request, str(error))
+
+    def _get_next_url(self) -> str:
+        data = self.request.POST
+        if "go" in data:
+            return f"{self.request.path}?{data['go'].removeprefix('?')}#rows-section"
+        return self.request.path if "apply" in data else self.request.get_full_path()
 
 
 def _choose_all(rows: PlanRowQuerySet, *, accept: bool) -> None:

@@ -12,17 +12,19 @@ from localoffer.imports.actions.plan import (
     discard,
     is_empty,
     populate_plan,
+    read_columns,
+    restart_plan,
     store_remote_csv,
 )
 from localoffer.imports.admin.base import ImportActionView, get_plan_url
 from localoffer.imports.edits.actions import create_edit_plan
 from localoffer.imports.feeds.client import FeedClient
-from localoffer.imports.formats import csv_table, outpost_csv
-from localoffer.imports.formats.table.mapping import find_saved_mapping
+from localoffer.imports.formats import csv_table
+from localoffer.imports.formats.table.mapping import find_full_mapping
 from localoffer.imports.forms import ColumnsForm, EditedSpreadsheetForm, NewImportForm
 from localoffer.imports.schools.actions import plan_school_import
 from localoffer.imports.schools.forms import SchoolImportForm
-from localoffer.models import ImportPlan, PlanState
+from localoffer.models import ImportPlan, PlanState, Source
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.tables.reader import open_table
 
@@ -56,10 +58,13 @@ class NewImportView(ImportActionView):
         client = FeedClient(time_limit=FEED_TIME_LIMIT_SECONDS)
         if remap:
             store_remote_csv(plan, client)
-        if plan.file and _needs_column_mapping(plan, remap=remap):
-            plan.state = PlanState.COLUMNS
-            plan.save()
-            return reverse("imports:columns", args=[plan.pk])
+        if columns := read_columns(plan):
+            mapping = find_full_mapping(columns, source.columns)
+            if remap or not mapping:
+                plan.state = PlanState.COLUMNS
+                plan.save()
+                return reverse("imports:columns", args=[plan.pk])
+            _save_columns(source, mapping)
         return _load_plan(self.request, plan, client)
 
 
@@ -92,18 +97,16 @@ class ColumnsView(ImportActionView):
     page_title = "Choose columns"
 
     def get_form_kwargs(self) -> dict[str, Any]:
-        form_kwargs = super().get_form_kwargs() | {"remembered": self.object.source.columns, "columns": {}}
-        if self.object.state == PlanState.COLUMNS and self.object.file:
-            with self.object.file.open("rb") as file:
-                form_kwargs["columns"] = csv_table.sample_columns(file, self.object.source.columns)
-        return form_kwargs
+        can_change = self.object.state in (PlanState.COLUMNS, PlanState.WAITING)
+        columns = read_columns(self.object) if can_change else {}
+        return super().get_form_kwargs() | {"remembered": self.object.source.columns, "columns": columns}
 
     def submit(self, form: Any) -> str:
-        source = self.object.source
-        source.columns |= form.columns()
-        source.save(update_fields=["columns"])
-        client = FeedClient(time_limit=FEED_TIME_LIMIT_SECONDS)
-        return _load_plan(self.request, self.object, client)
+        plan = self.object
+        if plan.state == PlanState.WAITING:
+            plan = restart_plan(plan, by=self.by)
+        _save_columns(plan.source, form.columns())
+        return _load_plan(self.request, plan, FeedClient(time_limit=FEED_TIME_LIMIT_SECONDS))
 
 
 def _is_own_export(upload: Any) -> bool:
@@ -122,18 +125,9 @@ def _load_edited_spreadsheet(view: ImportActionView, upload: Any) -> str:
     return _load_plan(view.request, plan, FeedClient())
 
 
-def _needs_column_mapping(plan: ImportPlan, *, remap: bool) -> bool:
-    """Return whether to show the column mapping form before reading the upload."""
-    try:
-        with plan.file.open("rb") as file:
-            if not csv_table.is_table(file, str(plan.file.name)):
-                return False
-            headings = csv_table.sample_columns(file, plan.source.columns)
-    except UnreadableInputError:
-        return False
-    if outpost_csv.is_export(headings) or not any(headings.values()):
-        return False
-    return remap or len(find_saved_mapping(headings, plan.source.columns)) < len(headings)
+def _save_columns(source: Source, mapping: dict[str, str]) -> None:
+    source.columns |= mapping
+    source.save(update_fields=["columns"])
 
 
 def _load_plan(request: HttpRequest, plan: ImportPlan, client: FeedClient) -> str:

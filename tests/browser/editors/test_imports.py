@@ -36,9 +36,7 @@ def test_preview_apply_and_undo_import(editor: Page, tmp_path: Path) -> None:
     follow(page.get_by_role("button", name="Possible duplicates"))
     page.get_by_text("name and web address").wait_for()
     checks.assert_accessible_after_animation(page)
-    follow(page.get_by_role("button", name="Apply import"))
     page.get_by_text("2 listings will be added.").wait_for()
-    checks.assert_accessible_after_animation(page)
     follow(page.get_by_role("button", name="Apply import"))
 
     page.get_by_text("Import applied.").wait_for()

@@ -110,3 +110,23 @@ def test_pasted_names_are_tidied_and_spreadsheet_errors_are_refused():
     with pytest.raises(ValidationError) as raised:
         PeopleField().clean("Name,Seat\n#N/A,councillor")
     assert raised.value.error_list[0].code == "invalid_line"
+
+
+def test_a_seat_is_offered_for_a_word_that_is_not_one(admin, board):
+    url = reverse("onboarding:paste-people")
+    people = "Name,Seat\nAl Fox,Headteacher\nBo Ray,councillor\nCy Lee,Headteacher\nDi May,Police"
+    data = {"body": board.pk, "valid_from": "2020-01-01", "people": people}
+
+    form = admin.post(url, data).context["form"]
+    school, police = (field for field in form if "_seat_" in field.name)
+    assert (school.value(), police.value(), form["people"].value()) == ("school", "", people)
+    assert not board.memberships.filter(person__name="Al Fox").exists()
+
+    admin.post(url, data | {school.name: "school", police.name: "other"})
+    seats = dict(board.memberships.values_list("person__name", "seat"))
+    assert [seats[name] for name in ("Al Fox", "Bo Ray", "Cy Lee", "Di May")] == [
+        "school",
+        "councillor",
+        "school",
+        "other",
+    ]

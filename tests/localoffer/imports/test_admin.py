@@ -49,11 +49,8 @@ def test_a_table_is_mapped_once_applied_and_undone(editor: Client, source: Sourc
     assert source.columns == {"What": "name", "Where from": "postcode"}
 
     row = plan.rows.get()
-    page = editor.post(
-        reverse("imports:plan", args=[plan.pk]), {"row": row.pk, f"choice-{row.pk}": "take", "apply": "1"}, follow=True
-    )
     assert "1 listing will be added." in page.content.decode()
-    editor.post(reverse("imports:apply", args=[plan.pk]))
+    editor.post(reverse("imports:plan", args=[plan.pk]), {"row": row.pk, f"choice-{row.pk}": "take", "apply": "1"})
     service = Service.objects.get()
     report = editor.get(reverse("imports:plan", args=[plan.pk])).content.decode()
     assert reverse("service:edit", args=[service.pk]) in report
@@ -66,6 +63,41 @@ def test_a_table_is_mapped_once_applied_and_undone(editor: Client, source: Sourc
 
     page = upload_file(editor, source, "clubs.csv", "What,Where from\nSunbeams,CV1 1AA\n")
     assert "To add (1)" in page.content.decode()
+
+
+def test_matched_columns_are_skipped_and_can_be_changed_from_the_preview(editor: Client, source: Source) -> None:
+    page = upload_file(editor, source, "clubs.csv", "Name,Description\nSunbeams,Ask for Jo\n")
+    columns_url = reverse("imports:columns", args=[ImportPlan.objects.get().pk])
+    assert "To add (1)" in page.text
+    assert columns_url in page.text
+
+    page = editor.post(columns_url, {"column-0": "name", "column-1": "skip"}, follow=True)
+    file = ImportPlan.objects.get().file
+    editor.post(page.request["PATH_INFO"], {"apply": "1", "effects": page.context["effects_digest"]})
+
+    assert Service.objects.values_list("name", "description").get() == ("Sunbeams", "")
+    assert not file.storage.exists(file.name)
+    assert not ImportPlan.objects.get().file
+
+
+@pytest.mark.parametrize(
+    "table",
+    ["Name,Happy for us to share?\nSunbeams,No\n", "Your name,Email,Service name\nJo,jo@example.org,Sunbeams\n"],
+)
+def test_a_doubtful_column_is_asked_about(editor: Client, source: Source, table: str) -> None:
+    upload_file(editor, source, "clubs.csv", table)
+
+    assert ImportPlan.objects.get().state == PlanState.COLUMNS
+
+
+def test_an_import_that_someone_else_changed_is_not_applied(editor: Client, source: Source) -> None:
+    page = upload_file(editor, source, "clubs.csv", "Name\nSunbeams\n")
+    url = page.request["PATH_INFO"]
+    editor.post(url, {"show": "add", "all": "leave"})
+
+    editor.post(url, {"apply": "1", "effects": page.context["effects_digest"]})
+
+    assert ImportPlan.objects.get().state == PlanState.WAITING
 
 
 def test_the_preview_of_a_windows_file_shows_its_accented_words(editor: Client, source: Source) -> None:
@@ -150,7 +182,6 @@ def test_duplicate_can_be_linked(editor: Client, source: Source) -> None:
     editor.post(
         reverse("imports:plan", args=[plan.pk]), {"row": row.pk, f"choice-{row.pk}": str(ours.pk), "apply": "1"}
     )
-    editor.post(reverse("imports:apply", args=[plan.pk]))
 
     assert Service.objects.get().sources.count() == 2
 

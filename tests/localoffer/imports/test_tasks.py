@@ -78,7 +78,7 @@ def test_the_page_says_when_loading_has_stopped(editor, source, large):
     assert "has not finished loading" in editor.get(url).text
 
 
-def test_changed_answers_show_progress_and_then_the_confirmation(editor, source, large):
+def test_changed_answers_show_progress_and_are_then_applied(editor, source, large):
     upload_file(editor, source, "clubs.csv", TABLE)
     run_tasks()
     url = reverse("imports:plan", args=[ImportPlan.objects.get().pk])
@@ -88,5 +88,5 @@ def test_changed_answers_show_progress_and_then_the_confirmation(editor, source,
     assert "Refresh" in page.headers
     run_tasks()
 
-    assert "1 listing will be added" in editor.get(page.request["PATH_INFO"]).text
-    assert ImportPlan.objects.values_list("state", "rows_read").get() == (PlanState.WAITING, 1)
+    assert Service.objects.count() == 1
+    assert ImportPlan.objects.values_list("state", "rows_read").get() == (PlanState.APPLIED, 1)

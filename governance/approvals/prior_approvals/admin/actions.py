@@ -2,7 +2,9 @@
 
 from typing import Any
 
-from governance.approvals.prior_approvals import actions
+from django.forms import model_to_dict
+
+from governance.approvals.prior_approvals import actions, selectors
 from governance.approvals.prior_approvals.admin.forms import AcceptForm, CorrectForm, WithdrawForm
 from governance.ui.base_forms import ReasonForm
 from governance.ui.buttons.base import Actions, RecordActionView
@@ -16,6 +18,10 @@ class AcceptDocumentView(RecordActionView):
     validator = staticmethod(actions.validate_accept)
     subject = "approval"
     success_message = "Published: {object}."
+
+    def get_also_shown(self) -> dict[str, Any]:
+        rows = [row for action in selectors.list_draft_actions(self.object) for row in (action.priority, action)]
+        return super().get_also_shown() | {"the plan’s actions": [list(model_to_dict(row).values()) for row in rows]}
 
     def run(self, **values: Any) -> Any:
         """The form has only ticks, which are not stored."""

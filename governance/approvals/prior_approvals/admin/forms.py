@@ -43,7 +43,7 @@ class _FileField(DocumentField):
             raise forms.ValidationError(errors[0], code="invalid_file")
 
 
-class _DetailsForm(HiddenContentMixin, BaseActionForm):
+class DetailsForm(HiddenContentMixin, BaseActionForm):
     button = "Send for checking"
     hidden_content_advice = "Choose a clean copy. If anyone may read all of it, choose the file again and tick the box."
 
@@ -91,7 +91,7 @@ class _DetailsForm(HiddenContentMixin, BaseActionForm):
             self.add_error("file", forms.ValidationError("Choose the file again.", code="choose_again"))
 
 
-class AddForm(_DetailsForm):
+class AddForm(DetailsForm):
     """`about` is the lead officer. The cleaned `document` is unsaved if it is new."""
 
     intro = (
@@ -146,7 +146,7 @@ class AddForm(_DetailsForm):
             self.add_error("title", forms.ValidationError("Include letters or numbers in the title.", code="invalid"))
 
 
-class CorrectForm(_DetailsForm, BaseCorrectionForm):
+class CorrectForm(DetailsForm, BaseCorrectionForm):
     intro = (
         "Correct a mistake in what was entered. A second officer will check it before anything public changes. "
         "To change what the document says, start a new version."
@@ -173,6 +173,10 @@ class AcceptForm(HiddenContentMixin, BaseActionForm):
     )
 
     def configure(self, about: PriorApproval) -> None:
+        if about.draft:
+            self.intro = "The file, its details and the imported priorities and actions will be public at once."
+            label = "I have checked that this is the approved plan, that the actions match it, and that the details match the minutes"
+            self.fields["is_checked"].label = label
         file = about.file
         if can_open_files(about, self.request.user) and selectors.is_available(file):
             self.ask_about_hidden_content([check_stored_file(get_extension(file), file.sha256, label=f"“{file}”")])

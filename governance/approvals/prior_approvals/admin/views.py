@@ -57,6 +57,7 @@ def detail(request: HttpRequest, pk: int) -> HttpResponse:
         approval=approval,
         blocking_errors=validators.validate_document(approval.document) if is_new else [],
         checkers=permissions.list_checkers(approval) if is_waiting else [],
+        draft_actions=selectors.list_draft_actions(approval),
         changes=_list_changes(approval),
         may_open_file=can_open_files(approval, request.user) and selectors.is_available(approval.file),
         may_import=plan and not get_blocking_errors(validate_import, by=by, year=plan),

@@ -69,6 +69,16 @@ def guess_mapping(headings: Collection[str], saved: Mapping[str, str]) -> dict[s
     return {heading: mapping[heading] for heading in headings}
 
 
+def find_full_mapping(headings: Collection[str], saved: Mapping[str, str]) -> dict[str, str]:
+    """Return each column's field, or nothing if an editor must decide about any of them."""
+    mapping = guess_mapping(headings, saved)
+    chosen = find_saved_mapping(headings, saved)
+    if len(chosen) == len(mapping):
+        return mapping
+    is_doubtful = any(code in (KEEP, SKIP) and chosen.get(heading) != code for heading, code in mapping.items())
+    return {} if is_doubtful or "name" not in mapping.values() else mapping
+
+
 def _find_session_date(headings: Collection[str], mapping: Mapping[str, str]) -> str | None:
     """Return a plain “Date” heading that is next to a day or time. Elsewhere it may be when the row was added."""
     for pair in pairwise(headings):

@@ -34,7 +34,6 @@ def import_schools(council, file, expected):
 
 
 def apply_import(page):
-    select(page, "Apply import")
     save(page, "Apply import")
 
 
