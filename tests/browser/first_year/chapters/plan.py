@@ -75,7 +75,6 @@ def import_tracker(council):
     save(page, "Save draft plan")
     select(page, "Import actions")
     fill(page, {"CSV or Excel file": path})
-    save(page, "Preview import")
     select(page, "Preview import")
     page.get_by_label(INTERNSHIPS).fill("July 2028")
     save(page, "Preview import")
