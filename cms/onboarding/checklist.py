@@ -145,15 +145,17 @@ def _get_members_step(user: User) -> Step:
 
 def _get_document_steps(user: User) -> list[Step]:
     can_open = is_lead_officer(user)
+    has_plan = PlanYear.objects.exists()
     editions = Edition.objects.exclude(document__kind=Document.Kind.ACTION_PLAN)
     prior_approvals = PriorApproval.objects.exclude(document__kind=Document.Kind.ACTION_PLAN)
     return [
         Step(
             "plan",
             "Import your action plan",
-            "Upload your spreadsheet, or type the plan in.",
-            reverse("plan_admin:index"),
-            is_done=PlanYear.objects.exists(),
+            "Upload your tracker. The plan is public once the clerk accepts it, or the boards approve it.",
+            reverse("plan_admin:index" if has_plan else "governance_admin:import-plan"),
+            is_done=PlanYear.objects.filter(edition__state__in=BEGUN).exists(),
+            is_in_progress=has_plan,
             can_open=can_open,
             role=Role.LEAD_OFFICER,
         ),

@@ -1,5 +1,7 @@
 """The set-up list’s steps for governance, and the form that creates the usual boards."""
 
+from governance.approvals.prior_approvals.actions import accept_document, add_document
+from governance.core.files.actions import store_file
 import io
 from urllib.parse import urlsplit
 
@@ -23,7 +25,7 @@ from tests.cms.onboarding.support import assert_opens, boards_data, finish_list,
 from tests.factories import governance as making
 from tests.factories.governance import Board
 from tests.governance.indicators.tables import build_release, set_council
-from tests.governance.support.prior_approvals import publish
+from tests.governance.support.prior_approvals import build_word_file, get_details, publish
 
 pytestmark = pytest.mark.usefixtures("send_email_without_a_commit")
 
@@ -139,11 +141,19 @@ def test_the_list_follows_the_site_and_leaves_the_home_page_when_finished(admin)
     lead = Person.objects.get(user__email="lead@example.org")
     document = editions.create_document(title="Plan", slug="plan", kind="action_plan", overseen_by=body, by=lead)
     years.start_year(document=document, start_year=2030, by=lead)
-    assert steps_to_do(admin) == ["in_force", "draft", "national_figures"]
+    assert steps_to_do(admin) == ["plan", "in_force", "draft", "national_figures"]
+    assert get_steps(admin)["plan"].is_in_progress
     set_council("E08000026")
     import_release(release=read_release(io.BytesIO(build_release())), by=lead)
     clerk = Person.objects.get(user__email="clerk@example.org")
-    publish(Board(body, lead, clerk, chair=None))
+    board = Board(body, lead, clerk, chair=None)
+    publish(board)
+    assert steps_to_do(admin) == ["in_force", "draft"], "a plan in force is not a strategy"
+    strategy = editions.create_document(title="Strategy", slug="strategy", kind="strategy", overseen_by=body, by=lead)
+    file = store_file(name="strategy.docx", data=build_word_file(), by=lead)
+    approval = add_document(document=strategy, file=file, by=lead, **get_details())
+    assert get_steps(admin)["in_force"].status == "In progress"
+    accept_document(approval=approval, by=clerk)
     assert steps_to_do(admin) == ["draft"]
 
     finish_list(admin)

@@ -9,6 +9,7 @@ from django.test import Client
 from localoffer.coverage.selectors import CoverageStatus, get_checklist
 from localoffer.models import CoverageRow, GuidePage, Service
 from tests.accounts import signed_in
+from tests.cms.onboarding.support import finish_list
 from tests.localoffer.coverage.support import get_checklist_line, set_requirement
 from tests.localoffer.support.council import page, text
 from tests.localoffer.support.editors import form_of
@@ -122,6 +123,7 @@ def test_row_code_cannot_be_changed(editor: Client) -> None:
 
 def test_dashboard_counts_missing_rows(editor: Client) -> None:
     missing = len(get_checklist().of(CoverageStatus.MISSING))
+    finish_list(editor)
 
     html = " ".join(editor.get("/admin/").content.decode().split())
 
