@@ -279,6 +279,7 @@ def test_uploaded_workbook_is_mapped_and_its_report_has_warnings(admin_client):
     file = SimpleUploadedFile("clubs.xlsx", (CASES / "workbook.xlsx").read_bytes())
 
     page = admin_client.post(reverse("imports:read"), {"source": source.pk, "file": file}, follow=True)
+    page = admin_client.get(reverse("imports:columns", args=[page.context["object"].pk]))
     assert "For example: Workbook Club" in page.text
     page = admin_client.post(page.request["PATH_INFO"], {"column-0": "name", "column-2": "phone"}, follow=True)
 
