@@ -212,7 +212,7 @@ class LoadedTable(models.Model):
 
 
 class SynonymGroup(models.Model):
-    """A draft synonym group. Searches use it only after it is published."""
+    """A synonym group as editors see it. Saving one in the admin publishes a `SynonymVersion`."""
 
     LIST_FIELDS = ("same", "narrower", "related", "translations")
 
@@ -312,7 +312,7 @@ class SynonymVersion(models.Model):
 
 
 class PracticeQuestion(models.Model):
-    """A test query for previewing synonym changes. It must never be a real user's query."""
+    """A test query that shows the effect of a synonym change. It must never be a real user's query."""
 
     text = models.CharField("query", max_length=200, unique=True)
 

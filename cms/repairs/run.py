@@ -34,6 +34,7 @@ _REPAIRS: tuple[Callable[[], object], ...] = (
     crisis_contacts.add_themed_contacts,
     synonyms.add_translations,
     synonyms.upgrade_synonyms,
+    synonyms.set_aside_unpublished_changes,
     review_dates.set_missing_review_dates,  # before the safety advice, which changes the date of publication
     safety_advice.correct_safety_advice,
     easy_reads.link_to_editions,

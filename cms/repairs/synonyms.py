@@ -7,6 +7,7 @@ from django.db import transaction
 from search.lexicon.thesaurus import Group, groups_of
 from search.models import LoadedTable, SynonymGroup, SynonymVersion
 from search.synonyms import default_translations
+from search.synonyms.actions import publish, restore_version
 from search.synonyms.defaults import FIRST_REASON, RELATIONS, Entry, build_fields, fill_groups, read_default_groups
 from search.synonyms.preview import draft_groups
 
@@ -50,6 +51,14 @@ def upgrade_synonyms() -> None:
         defaults=[group.as_json() for group in new],
         reason="Signpost updated its default synonyms",
     )
+
+
+@transaction.atomic
+def set_aside_unpublished_changes() -> None:
+    """Keep an old release's draft as a version to restore, because the next save would publish it unseen."""
+    in_use = SynonymVersion.objects.first()
+    if in_use and publish(by=None, reason="Unpublished changes, set aside by an upgrade"):
+        restore_version(version=in_use, by=None)
 
 
 def merge_defaults(groups: Sequence[Group], *, old: Sequence[Group], new: Sequence[Group]) -> list[Group]:

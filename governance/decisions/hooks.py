@@ -5,7 +5,7 @@ from django.urls import path
 from governance.decisions.admin import actions, home_tasks, views
 from governance.decisions.admin.external import actions as external_actions
 from governance.decisions.admin.import_view import DecisionsImportView
-from governance.decisions.admin.viewsets import DecisionRegisterViewSet, DecisionViewSet, OverrideRegisterViewSet
+from governance.decisions.admin.viewsets import DecisionViewSet, OverrideRegisterViewSet
 from governance.decisions.public import confirmations
 from governance.decisions.public import views as public_views
 from governance.ui import site
@@ -13,10 +13,8 @@ from governance.ui.home_tasks import OfficerTasks
 from signpost import features
 
 features.add_viewsets(DecisionViewSet())
-site.add_register(DecisionRegisterViewSet())
 site.add_register(OverrideRegisterViewSet())
 site.governance_menu.add("Decisions", "decisions_admin:index", icon="clipboard-list", order=30)
-site.governance_menu.add("Export decisions", "decisions_register:index", icon="download", order=70)
 site.information_governance_menu.add(
     "Separation of duties exceptions", "overrides_register:index", icon="warning", order=70
 )

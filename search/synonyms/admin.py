@@ -1,23 +1,24 @@
-"""Admin views for editing, previewing and publishing synonyms, and for test queries."""
+"""Admin views for synonyms, their versions and test queries."""
 
 from functools import partial
 from typing import Any
 
 from django.core.paginator import Paginator
-from django.http import HttpResponse
-from django.urls import URLPattern, path, reverse, reverse_lazy
+from django.db import transaction
+from django.db.models import QuerySet
+from django.urls import URLPattern, path, reverse
 from django.utils.functional import cached_property
+from wagtail.admin import messages
 from wagtail.admin.panels import FieldPanel, ObjectList
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.views import generic
-from wagtail.admin.viewsets.base import ViewSet, ViewSetGroup
+from wagtail.admin.viewsets.base import ViewSetGroup
 from wagtail.admin.widgets.button import HeaderButton
 
 from search.lib.translation_lines import MACHINE_WRITTEN, parse_line
 from search.models import PracticeQuestion, SynonymGroup, SynonymVersion, lines
-from search.synonyms.actions import publish, restore_version, validate_publish
-from search.synonyms.forms import PublishForm, RestoreForm
-from search.synonyms.preview import draft_groups, fingerprint, preview
+from search.synonyms.actions import publish, restore_version
+from search.synonyms.preview import find_effects
 from signpost.screens.action_view import ActionView, Crumb
 from signpost.screens.viewsets import StaffModelViewSet
 
@@ -38,26 +39,91 @@ def _language_codes(group: SynonymGroup) -> str:
 
 
 class SynonymIndexView(generic.IndexView):
-    """The synonym list, with a button to preview and publish."""
+    """The synonym list, with a link to its versions."""
 
     @cached_property
     def header_buttons(self) -> list[Any]:
         buttons = list(super().header_buttons)
         if self.request.user.has_perm(PUBLISH_PERMISSION):
-            buttons.append(HeaderButton("Preview and publish", reverse("synonym_publishing:index"), icon_name="upload"))
+            buttons.append(HeaderButton("Versions", reverse("synonyms:versions"), icon_name="history"))
         return buttons
 
 
-class _DraftMessageMixin:
-    success_message = "“%(object)s” saved as a draft. Search results will not change until you preview and publish."
+class _PublishOnSaveMixin:
+    request: Any
+    success_message = "“%(object)s” has been saved, and is now used in searches."
+
+    @transaction.atomic
+    def save_instance(self) -> SynonymGroup:
+        group: SynonymGroup = super().save_instance()  # type: ignore[misc]  # a mixin
+        self.version = publish(by=self.request.user, reason=f"Saved “{group}”")
+        return group
+
+    def get_success_buttons(self) -> list[Any]:
+        if self.version is None:
+            return []
+        return [messages.button(reverse("synonyms:version", args=[self.version.pk]), "See what changed")]
 
 
-class SynonymAddView(_DraftMessageMixin, generic.CreateView):
+class SynonymAddView(_PublishOnSaveMixin, generic.CreateView):
     pass
 
 
-class SynonymEditView(_DraftMessageMixin, generic.EditView):
+class SynonymEditView(_PublishOnSaveMixin, generic.EditView):
     pass
+
+
+class SynonymDeleteView(generic.DeleteView):
+    @transaction.atomic
+    def delete_action(self) -> None:
+        super().delete_action()
+        publish(by=self.request.user, reason=f"Deleted “{self.object}”")
+
+
+class VersionsView(ActionView):
+    """List the versions, newest first."""
+
+    model = SynonymGroup
+    http_method_names = ["get", "head"]
+    header_icon = "comment"
+    template_name = "search/admin/synonyms/versions.html"
+    page_title = "Synonym versions"
+
+    def get_crumbs(self) -> list[Crumb]:
+        return [("Synonyms", reverse("synonyms:index"))]
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        versions = Paginator(SynonymVersion.objects.all(), VERSIONS_PER_PAGE).get_page(self.request.GET.get("page"))
+        return super().get_context_data(versions=versions, **kwargs)
+
+
+class VersionView(ActionView):
+    """Show what a version changed, and restore it."""
+
+    model = SynonymGroup
+    header_icon = "comment"
+    template_name = "search/admin/synonyms/version.html"
+    page_title = "{object}"
+    action = staticmethod(restore_version)
+    subject = "version"
+    button = "Restore this version"
+    success_message = "{object} has been restored, and is now used in searches."
+
+    def get_queryset(self) -> QuerySet[SynonymVersion]:
+        return SynonymVersion.objects.all()
+
+    @cached_property
+    def newest(self) -> SynonymVersion:
+        return SynonymVersion.objects.latest("number")
+
+    def get_also_shown(self) -> dict[str, Any]:
+        return {"the version in use": self.newest.number}
+
+    def get_crumbs(self) -> list[Crumb]:
+        return [("Synonyms", reverse("synonyms:index")), (VersionsView.page_title, reverse("synonyms:versions"))]
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        return super().get_context_data(effects=find_effects(self.object), newest=self.newest, **kwargs)
 
 
 class SynonymGroupViewSet(StaffModelViewSet):
@@ -67,6 +133,7 @@ class SynonymGroupViewSet(StaffModelViewSet):
     index_view_class = SynonymIndexView
     add_view_class = SynonymAddView
     edit_view_class = SynonymEditView
+    delete_view_class = SynonymDeleteView
     copy_view_enabled = False
     list_display = [
         "term",
@@ -77,6 +144,13 @@ class SynonymGroupViewSet(StaffModelViewSet):
     search_backend_name = None
     list_per_page = 50
     edit_handler = ObjectList([FieldPanel(name) for name in ("term", *SynonymGroup.LIST_FIELDS)])
+
+    def get_urlpatterns(self) -> list[URLPattern]:
+        return [
+            *super().get_urlpatterns(),
+            path("versions/", VersionsView.as_view(), name="versions"),
+            path("versions/<int:pk>/", VersionView.as_view(), name="version"),
+        ]
 
 
 class PracticeQuestionViewSet(StaffModelViewSet):
@@ -91,79 +165,6 @@ class PracticeQuestionViewSet(StaffModelViewSet):
     form_fields = ["text"]
 
 
-class _SynonymActionView(ActionView):
-    model = SynonymGroup
-    header_icon = "comment"
-    success_url = reverse_lazy("synonym_publishing:index")
-
-    def get_crumbs(self) -> list[Crumb]:
-        return [("Synonyms", reverse("synonyms:index"))]
-
-
-class PublishingView(_SynonymActionView):
-    """Preview the draft's effects, and publish it."""
-
-    form_class = PublishForm
-    template_name = "search/admin/synonyms/publishing.html"
-    page_title = "Publish synonyms"
-    action = staticmethod(publish)
-
-    def get_blocking_errors(self) -> list[str]:
-        return list(validate_publish(draft_groups()))
-
-    def get_initial(self) -> dict[str, Any]:
-        return {"previewed": fingerprint(draft_groups())}
-
-    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        shown = None if self.blocking_errors else preview()
-        return super().get_context_data(preview=shown, newest=SynonymVersion.objects.first(), **kwargs)
-
-    def form_invalid(self, form: Any) -> HttpResponse:
-        form.data = form.data.copy()
-        form.data["previewed"] = fingerprint(draft_groups())  # the page shows a new preview
-        return super().form_invalid(form)
-
-    def get_success_message(self) -> str:
-        return f"{self.result} has been published and is now used in searches."
-
-
-class VersionsView(_SynonymActionView):
-    """List the published versions, newest first, and restore one as the draft."""
-
-    form_class = RestoreForm
-    template_name = "search/admin/synonyms/versions.html"
-    page_title = "Synonym versions"
-
-    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        versions = Paginator(SynonymVersion.objects.all(), VERSIONS_PER_PAGE).get_page(self.request.GET.get("page"))
-        return super().get_context_data(versions=versions, **kwargs)
-
-    def run(self, **values: Any) -> Any:
-        restore_version(**values)
-        return values["version"]
-
-    def get_success_message(self) -> str:
-        return f"{self.result} has been restored as the draft. Search results will not change until you publish it."
-
-
-class PublishingViewSet(ViewSet):
-    icon = "upload"
-    menu_label = "Publish synonyms"
-    name = "synonym_publishing"
-    url_prefix = "synonyms/publishing"
-
-    def get_urlpatterns(self) -> list[URLPattern]:
-        return [
-            path("", PublishingView.as_view(), name="index"),
-            path("versions/", VersionsView.as_view(), name="versions"),
-        ]
-
-    def get_menu_item(self, order: int | None = None) -> Any:
-        item = super().get_menu_item(order)
-        item.is_shown = lambda request: request.user.has_perm(PUBLISH_PERMISSION)
-        return item
-
-
 class SearchWordsViewSetGroup(ViewSetGroup):
     menu_label = "Search"
     menu_icon = "search"
@@ -172,6 +173,5 @@ class SearchWordsViewSetGroup(ViewSetGroup):
     add_to_settings_menu = True
     items = (
         SynonymGroupViewSet("synonyms"),
-        PublishingViewSet(),
         PracticeQuestionViewSet("practice_questions"),
     )

@@ -1,7 +1,5 @@
-"""Preview which groups and search results the draft synonyms would change."""
+"""Find which groups and search results a version of the synonyms changed."""
 
-import hashlib
-import json
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from urllib.parse import urlencode
@@ -41,7 +39,7 @@ class GroupChange:
 
 @dataclass(frozen=True, slots=True)
 class QueryChange:
-    """A query whose top results would change or be reordered."""
+    """A query whose top results changed or were reordered."""
 
     question: str
     enter: tuple[str, ...]
@@ -53,23 +51,26 @@ class QueryChange:
 
 
 @dataclass(frozen=True, slots=True)
-class Preview:
-    """The effects of publishing the draft. `asked` is the number of queries tested."""
+class Effects:
+    """The effects of a version. `asked` is the number of queries tested."""
 
     groups: tuple[GroupChange, ...]
     questions: tuple[QueryChange, ...]
     asked: int
 
 
-def preview() -> Preview:
-    """Compare the draft with the published version, using the test queries and the changed terms."""
-    drafts = draft_groups()
-    now = published_groups()
-    changed = changes(now, drafts)
+def find_effects(version: SynonymVersion) -> Effects | None:
+    """Compare a version with the one before, if there is one, using the test queries and the changed terms."""
+    previous = SynonymVersion.objects.filter(number__lt=version.number).first()
+    if previous is None:
+        return None
+    old = thesaurus.groups_of(previous.groups)
+    new = thesaurus.groups_of(version.groups)
+    changed = changes(old, new)
     questions = _test_queries(changed)
-    before = _first_results(questions, now)
-    after = _first_results(questions, drafts)
-    return Preview(changed, tuple(_differing(questions, before, after)), len(questions))
+    before = _first_results(questions, old)
+    after = _first_results(questions, new)
+    return Effects(changed, tuple(_differing(questions, before, after)), len(questions))
 
 
 def draft_groups() -> list[Group]:
@@ -77,11 +78,6 @@ def draft_groups() -> list[Group]:
         Group(group.term, **{name: tuple(lines(getattr(group, name))) for name in SynonymGroup.LIST_FIELDS})
         for group in SynonymGroup.objects.all()
     ]
-
-
-def fingerprint(groups: Iterable[Group]) -> str:
-    """Return a hash of the groups, to detect concurrent edits."""
-    return hashlib.sha256(json.dumps([group.as_json() for group in groups]).encode()).hexdigest()
 
 
 def published_groups() -> list[Group]:

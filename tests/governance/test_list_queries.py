@@ -25,7 +25,6 @@ STAFF_LISTS = (
     "governance_bodies_modeladmin_index",
     "scrutiny_admin:index",
     "decisions_admin:index",
-    "decisions_register:index",
     "conditions_register:index",
     "actions_register:index",
     "forward_plan_register:index",

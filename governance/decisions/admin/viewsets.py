@@ -1,9 +1,10 @@
-"""The list of decisions, and the registers of decisions and of exceptions to the separation of duties."""
+"""The list of decisions, and the register of exceptions to the separation of duties."""
 
 from datetime import date
 
 from django.db.models import QuerySet
 from django.http import HttpRequest
+from django.utils import timezone
 from django.utils.text import capfirst
 from django_filters import DateFromToRangeFilter
 from wagtail.admin.filters import DateRangePickerWidget, WagtailFilterSet
@@ -19,7 +20,7 @@ class DecisionFilters(WagtailFilterSet):
 
     class Meta:
         model = Decision
-        fields = ["body", "outcome", "decided_on"]
+        fields = ["body", "outcome", "decided_on", "basis", "kind"]
 
 
 class DecisionViewSet(LedgerViewSet):
@@ -30,13 +31,33 @@ class DecisionViewSet(LedgerViewSet):
     add_path = None
     edit_path = None
     list_display = ["title", "body_name", "outcome", "decided_on", "status"]
-    export_headings = {"body_name": "Committee or board", "decided_on": "Decided"}
+    export_headings = {
+        "title": "Decision",
+        "body_name": "Committee or board",
+        "outcome": "Outcome",
+        "basis": "Basis",
+        "decided_on": "Decided",
+        "recorded_at": "Recorded",
+        "minute_number": "Minute",
+        "taken_back": "Later status",
+    }
+    list_export = list(export_headings)
     filterset_class = DecisionFilters
     search_fields = ["title", "wording", "minute_number"]
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Decision]:
         decisions = Decision.objects.exclude_text_corrections().with_later_status()
         return decisions.select_related("body", "confirmation", "replaced_by").order_by("-decided_on", "-pk")
+
+    def get_list_queryset(self, request: HttpRequest) -> QuerySet[Decision]:
+        """Export only the latest version of each decision, so that a spreadsheet counts none twice."""
+        decisions = self.get_queryset(request)
+        if "export" in request.GET:
+            return decisions.filter(pk__in=Decision.objects.latest_versions())
+        return decisions
+
+    def get_export_filename(self) -> str:
+        return f"decisions-{timezone.localdate()}"
 
     def get_row_url(self, row: Decision, by: Person | None) -> str:
         return get_detail_url(row)
@@ -54,31 +75,6 @@ class DecisionViewSet(LedgerViewSet):
         if decision.basis == Basis.IMPORTED:
             return "Imported"
         return "Confirmed" if decision.is_settled else "Awaiting confirmation"
-
-
-class DecisionRegisterViewSet(RegisterViewSet):
-    model = Decision
-    name = "decisions_register"
-    url_prefix = "governance/registers/decisions"
-    menu_label = "Decisions"
-    intro = "All recorded decisions, newest first."
-    export_headings = {
-        "title": "Decision",
-        "body_name": "Committee or board",
-        "outcome": "Outcome",
-        "basis": "Basis",
-        "decided_on": "Decided",
-        "recorded_at": "Recorded",
-        "minute_number": "Minute",
-        "taken_back": "Later status",
-    }
-    list_filter = ["body", "outcome", "basis", "kind"]
-
-    def get_queryset(self, request: HttpRequest) -> QuerySet[Decision]:
-        return Decision.objects.latest_versions().exclude_text_corrections().with_later_status().select_related("body")
-
-    def get_row_url(self, row: Decision, by: Person | None) -> str:
-        return get_detail_url(row)
 
 
 class OverrideRegisterViewSet(RegisterViewSet):

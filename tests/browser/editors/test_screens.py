@@ -47,7 +47,7 @@ SCREENS = (
     "starter-contacts/",
     "crisis-contacts/",
     "crisis-contacts/instructions/",
-    "synonyms/publishing/versions/",
+    "synonyms/versions/",
 )
 
 

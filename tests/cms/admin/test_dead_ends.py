@@ -18,7 +18,7 @@ VISITS = 2
 # Bulk actions need ticked rows, and a preview's footer links to sign-in. Downloads and the manual are slow to build.
 NOT_FOLLOWED = re.compile(r"/bulk/|/account/login/|/help/|^/static/|export=|[./](pdf|docx|xlsx|zip)\b")
 # These show their content to everyone, with the reason why there is no form.
-READ_ONLY_WHEN_BLOCKED = re.compile(r"/admin/(evidence/editions/\d+|consultations/comments/\d+|synonyms/publishing)/$")
+READ_ONLY_WHEN_BLOCKED = re.compile(r"/admin/(evidence/editions/\d+|consultations/comments/\d+)/$")
 ERROR_MESSAGES = "//*[@class='messages']//li[@class='error'][not(ancestor::template)]"
 
 

@@ -127,7 +127,6 @@ def test_an_editor_finds_imports_in_the_sidebar_and_rare_screens_under_more_or_s
     assert list_under(links, "Settings > Import settings") == ["Sources", "Import mappings", "Check times and access"]
     assert list_under(links, "Settings > Search") == [
         "Synonyms",
-        "Publish synonyms",
         "Test queries",
         "Promoted results",
     ]

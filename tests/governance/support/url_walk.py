@@ -92,7 +92,7 @@ def _viewset_urls(words: str) -> Iterator[str]:
                 yield viewset.get_url(pattern.name)
         if viewset.search_fields:
             yield f"{viewset.get_url('index')}?q={quote_plus(words)}"
-    for register in site.get_registers():
+    for register in (DecisionViewSet(), *site.get_registers()):
         yield from (f"{register.get_url('index')}?export={form}" for form in ("csv", "xlsx"))
     for row in (*Decision.objects.all(), *Route.objects.all()):
         yield get_detail_url(row)

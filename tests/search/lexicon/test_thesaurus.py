@@ -7,7 +7,6 @@ from hypothesis import strategies as st
 
 from search import bootstrap
 from search.documents import SearchDocument
-from search.exceptions import SearchError
 from search.lexicon import thesaurus as lexicon_thesaurus
 from search.lexicon.thesaurus import Group, Thesaurus
 from search.lib import analysis, data_files
@@ -16,7 +15,6 @@ from search.pipeline.parameters import read_parameters
 from search.query import SearchRequest
 from search.synonyms import actions as synonym_actions
 from search.synonyms import preview as synonym_preview
-from tests.errors import raises_code
 
 THERAPY = Group("speech and language therapy", same=("SALT", "speech therapy"), related=("Makaton",))
 BREAKS = Group("short breaks", same=("respite",), narrower=("overnight stay",))
@@ -209,8 +207,8 @@ def test_words_taken_literally_have_no_synonyms():
 
 @pytest.mark.usefixtures("published")
 def test_nothing_is_published_twice():
-    with raises_code(SearchError, "no_changes"):
-        synonym_actions.publish(by=None)
+    assert synonym_actions.publish(by=None) is None
+    assert SynonymVersion.objects.count() == 1
 
 
 @pytest.mark.usefixtures("published")
@@ -220,8 +218,7 @@ def test_earlier_version_can_be_restored():
     SynonymGroup.objects.create(term="autism", same="ASD")
     synonym_actions.publish(by=None)
 
-    synonym_actions.restore_version(version=first)
-    third = synonym_actions.publish(by=None)
+    third = synonym_actions.restore_version(version=first, by=None)
 
     assert (third.number, third.groups) == (3, first.groups)
     assert SynonymVersion.objects.count() == 3
@@ -238,7 +235,7 @@ def test_preview_lists_changed_queries(published, source):
     PracticeQuestion.objects.bulk_create([PracticeQuestion(text="respite please"), PracticeQuestion(text="swimming")])
     SynonymGroup.objects.filter(term="short breaks").update(same="respite\nquillon")
 
-    preview = synonym_preview.preview()
+    preview = synonym_preview.find_effects(synonym_actions.publish(by=None))
 
     [group] = preview.groups
     assert (group.term, group.added, group.removed) == ("short breaks", ("quillon",), ())

@@ -1,4 +1,4 @@
-"""Editing, previewing, publishing and restoring synonyms in the admin."""
+"""Saving and restoring synonyms in the admin."""
 
 import pytest
 from django.contrib.auth.models import Group
@@ -7,8 +7,7 @@ from django.urls import reverse
 from cms.models import User
 from search import bootstrap
 from search.models import SynonymGroup, SynonymVersion
-
-PUBLISHING = "synonym_publishing:index"
+from search.synonyms.preview import published_groups
 
 
 @pytest.fixture
@@ -26,33 +25,34 @@ def signed_in(client, role):
 
 
 @pytest.mark.usefixtures("published")
-def test_an_editor_adds_a_group_sees_what_it_changes_and_publishes_it(client):
+def test_saving_publishes_and_shows_what_changed(client):
     editor = signed_in(client, "Editor")
-    assert b"Nothing has changed" in editor.get(reverse(PUBLISHING)).content
 
-    editor.post(reverse("synonyms:add"), {"term": "hydrotherapy", "same": "warm water", "narrower": "", "related": ""})
-    page = editor.get(reverse(PUBLISHING)).content.decode()
+    saved = editor.post(reverse("synonyms:add"), {"term": "hydrotherapy", "same": "warm water"}, follow=True)
 
+    newest = SynonymVersion.objects.first()
+    assert (newest.number, newest.reason) == (2, "Saved “hydrotherapy”")
+    assert newest.published_by.email == "editor@example.org"
+    url = reverse("synonyms:version", args=[newest.pk])
+    assert url in saved.text
+    page = editor.get(url).text
     assert "1 group changed" in page
     assert "warm water" in page
-    editor.post(reverse(PUBLISHING), {"reason": "Parents say it so"})
-    newest = SynonymVersion.objects.first()
-    assert (newest.number, newest.reason) == (2, "Parents say it so")
-    assert newest.published_by.email == "editor@example.org"
 
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("published")
-def test_draft_changed_after_preview_is_not_published(client):
+def test_restoring_does_not_undo_a_change_made_since_the_page_was_opened(client):
     editor = signed_in(client, "Editor")
     editor.post(reverse("synonyms:add"), {"term": "hydrotherapy", "same": "warm water"})
-    previewed = editor.get(reverse(PUBLISHING)).context_data["form"].initial
+    url = reverse("synonyms:version", args=[SynonymVersion.objects.last().pk])
+    opened = {"seen": editor.get(url).context["form"]["seen"].value()}
     editor.post(reverse("synonyms:add"), {"term": "hamster", "same": "swimming"})
 
-    refused = editor.post(reverse(PUBLISHING), previewed, follow=True)
+    refused = editor.post(url, opened)
 
-    assert b"Someone else changed the draft" in refused.content
-    assert SynonymVersion.objects.count() == 1
+    assert refused.context["form"].has_error("__all__", "edit_conflict")
+    assert SynonymVersion.objects.count() == 3
 
 
 @pytest.mark.usefixtures("published")
@@ -83,30 +83,26 @@ def test_default_groups_are_valid():
 
 
 @pytest.mark.usefixtures("published")
-def test_saving_shows_draft_message(client):
+def test_editing_deleting_and_restoring_each_publish(client):
     editor = signed_in(client, "Editor")
+    key = SynonymGroup.objects.get(term="autism").pk
 
-    added = editor.post(reverse("synonyms:add"), {"term": "hydrotherapy", "same": "warm water"}, follow=True)
-    values = reverse("synonyms:edit", args=[SynonymGroup.objects.get(term="hydrotherapy").pk])
-    changed = editor.post(values, {"term": "hydrotherapy", "same": "warm pool"}, follow=True)
+    def get_synonyms():
+        return {group.term: group.same for group in published_groups()}
 
-    assert all("“hydrotherapy” saved as a draft" in page.content.decode() for page in (added, changed))
-
-
-@pytest.mark.usefixtures("published")
-def test_an_earlier_version_becomes_the_draft_again(client):
-    editor = signed_in(client, "Editor")
-    SynonymGroup.objects.filter(term="autism").delete()
-    editor.post(reverse(PUBLISHING), {"reason": ""})
-
-    editor.post(reverse("synonym_publishing:versions"), {"version": SynonymVersion.objects.last().pk})
-
+    original = get_synonyms()
+    editor.post(reverse("synonyms:edit", args=[key]), {"term": "autism", "same": "quillon"})
+    assert get_synonyms()["autism"] == ("quillon",)
+    editor.post(reverse("synonyms:delete", args=[key]))
+    assert "autism" not in get_synonyms()
+    editor.post(reverse("synonyms:version", args=[SynonymVersion.objects.last().pk]))
+    assert get_synonyms() == original
     assert SynonymGroup.objects.filter(term="autism").exists()
-    assert SynonymVersion.objects.count() == 2
+    assert SynonymVersion.objects.count() == 4
 
 
 @pytest.mark.usefixtures("published")
-@pytest.mark.parametrize("screen", [PUBLISHING, "synonym_publishing:versions", "synonyms:index"])
+@pytest.mark.parametrize("screen", ["synonyms:versions", "synonyms:index"])
 @pytest.mark.parametrize("role", ["Governance officer", "Chair"])
 def test_other_roles_are_denied(client, role, screen):
     result = signed_in(client, role).get(reverse(screen))

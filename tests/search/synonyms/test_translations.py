@@ -3,7 +3,7 @@
 import pytest
 from django.core.exceptions import ValidationError
 
-from cms.repairs.synonyms import add_translations
+from cms.repairs.synonyms import add_translations, set_aside_unpublished_changes
 from search.languages.translation import translate_query
 from search.lexicon import thesaurus
 from search.models import LoadedTable, SynonymGroup, SynonymVersion
@@ -47,8 +47,17 @@ def test_edits_and_deletions_outlast_later_upgrades(old_version):
     assert [translate_query(text, "pl") for text in ("spektrum", "autyzm", "szkoła")] == ["Autism", "", ""]
 
 
+def test_an_old_draft_is_set_aside_and_can_be_restored(old_version):
+    for _ in range(2):
+        set_aside_unpublished_changes()
+
+    in_use, set_aside, _ = SynonymVersion.objects.all()
+    assert published_groups() == draft_groups()
+    assert (in_use.groups[0]["same"], set_aside.groups[0]["same"]) == (["ASD"], ["ASD", "unpublished"])
+
+
 def test_a_version_from_before_translations_can_be_restored(old_version):
-    restore_version(version=old_version)
+    restore_version(version=old_version, by=None)
 
     assert SynonymGroup.objects.get().same == "ASD"
 

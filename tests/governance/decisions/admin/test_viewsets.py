@@ -34,3 +34,20 @@ def test_decisions_are_filtered_by_date(cast):
 
     assert find_since(decision.decided_on) == [decision]
     assert find_since(decision.decided_on + timedelta(days=1)) == []
+
+
+def test_the_list_exports_what_is_filtered(cast):
+    approval_rounds.submit(cast, edition := approval_rounds.draft(cast))
+    decision = approval_rounds.decide(cast, edition)
+    auditor = accounts.signed_in("Auditor")
+    url = reverse("decisions_admin:index")
+
+    def export(**filters):
+        return auditor.get(url, {"export": "csv", **filters}).content.decode("utf-8-sig").splitlines()
+
+    headings, row = export(basis=decision.basis, kind=decision.kind)
+    assert headings == "Decision,Committee or board,Outcome,Basis,Decided,Recorded,Minute,Later status"
+    assert decision.title in row
+    assert export(outcome="rejected") == [headings]
+    assert auditor.get(url, {"export": "xlsx"}).status_code == 200
+    assert f"{url}?export=csv" in auditor.get(url).text
