@@ -5,6 +5,7 @@ from typing import Any
 
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import transaction
+from django.urls import reverse
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 from django.utils.text import slugify
@@ -14,6 +15,7 @@ from cms.models import EditionPage, StrategiesPage
 from governance.core.ledger.actors import System
 from governance.documents import approval_status
 from governance.documents.actions import editions
+from governance.documents.drafting.actions import send_to_lead
 from governance.exceptions import ActionError
 from governance.models import Document, Edition
 from governance.signals import draft_discarded
@@ -50,6 +52,7 @@ class GovernanceBoards:
     ) -> Page:
         """Create a draft edition, with its page, for the document of this kind. Raises the Local Offer's ActionError.
 
+        If the period has a draft that has not been submitted, its text is replaced.
         Once adopted, it supersedes the edition whose page is `follows`.
         """
         document = Document.objects.filter(kind=kind).order_by("pk").first()
@@ -62,10 +65,11 @@ class GovernanceBoards:
             )
         model = editions.page_model_for(document)
         slug = slugify(period.replace("/", "-"))
+        if unsubmitted := document.editions.filter(slug=slug, state=EditionState.DRAFTING, page__isnull=False).first():
+            return _replace_text(unsubmitted.page.specific, paper, by)
         page = model(title=paper.title, slug=f"{document.slug}-{slug}", live=False, owner=by)
         assert isinstance(page, EditionPage)
-        page.summary = paper.summary
-        page.body = page.body.stream_block.to_python(list(_to_blocks(paper.printed_parts)))
+        _set_text(page, paper)
         if errors := editions.validate_create_edition(document=document, slug=slug):
             raise LocalOfferError(" ".join(errors), code="draft_not_created")
         index_page.add_child(instance=page)
@@ -84,15 +88,40 @@ class GovernanceBoards:
             raise LocalOfferError(str(error), code="draft_not_created") from error
         return page
 
+    def send(self, page: Page, by: AbstractBaseUser) -> bool:
+        try:
+            send_to_lead(edition=Edition.objects.get(page_id=page.pk), by=by)
+        except ActionError:
+            return False
+        return True
+
     def standing(self, page: Page) -> ApprovalStatus:
         edition = Edition.objects.filter(page_id=page.pk).select_related("document").first()
-        if edition is None or edition.state == EditionState.DRAFTING:
-            return ApprovalStatus("Not yet submitted for approval.")
+        if edition is None:
+            return ApprovalStatus("")
+        progress_url = reverse("drafts:progress", args=[edition.pk])
+        if edition.state == EditionState.DRAFTING:
+            return ApprovalStatus(f"{edition.status_label}.", progress_url=progress_url)
         if approval_status.is_public(edition):
-            return ApprovalStatus("Approved.", edition.get_absolute_url())
+            return ApprovalStatus("Approved.", edition.get_absolute_url(), progress_url)
         if edition.state == EditionState.IN_GOVERNANCE:
-            return ApprovalStatus("Awaiting approval.")
-        return ApprovalStatus("")
+            return ApprovalStatus("Awaiting approval.", progress_url=progress_url)
+        return ApprovalStatus("", progress_url=progress_url)
+
+
+def _set_text(page: EditionPage, paper: Outline) -> None:
+    page.summary = paper.summary
+    page.body = page.body.stream_block.to_python(list(_to_blocks(paper.printed_parts)))
+
+
+def _replace_text(page: EditionPage, paper: Outline, by: AbstractBaseUser) -> Page:
+    lock = page.get_lock()
+    if (lock and lock.for_user(by)) or not page.permissions_for_user(by).can_edit():
+        raise LocalOfferError("You cannot change the draft for approval. Ask its lead officer.", code="draft_locked")
+    draft = page.get_latest_revision_as_object()
+    _set_text(draft, paper)
+    draft.save_revision(user=by, log_action=True)
+    return page
 
 
 def _to_blocks(parts: Iterable[Part]) -> Iterator[dict[str, Any]]:

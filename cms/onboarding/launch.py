@@ -295,7 +295,7 @@ def _get_statutory_steps(user: User) -> list[Step]:
             "short_breaks",
             "Write the short breaks statement",
             "Say who can have short breaks, how to apply and how they meet carers’ needs. Then enter the review date.",
-            reverse("wagtailsettings:edit", args=["localoffer", "shortbreaksstatement"]),
+            reverse("short_breaks:index"),
             is_done=not any(row.code in STATEMENT_ROWS for row in missing),
             can_open=user.has_perm("localoffer.change_shortbreaksstatement"),
         ),

@@ -29,6 +29,9 @@ class Document(Ledgered):
         LOCAL_OFFER_REPORT = "local_offer_report", "Local Offer annual report"
         SHORT_BREAKS = "short_breaks", "Short breaks statement"
 
+    # The Local Offer writes and publishes these before the boards see them, so nobody is "drafting" one.
+    LOCAL_OFFER_KINDS = (Kind.LOCAL_OFFER_REPORT, Kind.SHORT_BREAKS)
+
     title = models.CharField(max_length=200)
     slug = models.SlugField("web address", max_length=100, unique=True)
     kind = models.CharField("type", max_length=20, choices=Kind)
@@ -147,6 +150,8 @@ class Edition(Ledgered):
     @property
     def status_label(self) -> str:
         """Today's status in a few words."""
+        if self.state == EditionState.DRAFTING and self.document.kind in Document.LOCAL_OFFER_KINDS:
+            return "Not yet submitted for approval"
         if self.state == EditionState.IN_FORCE:
             if self.has_ended():
                 return "Ended"

@@ -13,15 +13,12 @@ from django.db import models
 from django.urls import reverse
 from modelcluster.fields import ParentalKey
 from modelcluster.models import ClusterableModel
-from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
-from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 from wagtail.models import Page
 
 from localoffer.lib.stored_reports import deserialize_report
 from localoffer.models.base import History, Tracked
 from signpost.dates import AcademicYear
 from signpost.exports.outline import Outline
-from signpost.forms.staff import StaffModelForm
 
 
 class Duty(models.TextChoices):
@@ -74,7 +71,8 @@ class CoverageRow(Tracked):
 
 # Separates the year and version number in a corrected report's slug.
 VERSION = "-version-"
-YEAR_VALIDATORS = [MinValueValidator(2014), MaxValueValidator(2098)]
+FIRST_YEAR = 2014
+YEAR_VALIDATORS = [MinValueValidator(FIRST_YEAR), MaxValueValidator(2098)]
 
 
 class ConsultedGroup(Tracked):
@@ -133,6 +131,10 @@ class OfferReview(Tracked, ClusterableModel):
     @property
     def year(self) -> AcademicYear:
         return AcademicYear(self.begins)
+
+    def is_blank(self) -> bool:
+        texts = (self.how_families_took_part, self.what_changed, self.without_the_internet)
+        return not (self.reviewed_on or self.next_on or any(texts) or self.consultations.exists())
 
 
 class Consultation(Tracked):
@@ -224,8 +226,7 @@ class AnnualReport(models.Model):
         return deserialize_report(self.values)
 
 
-@register_setting(icon="home")
-class ShortBreaksStatement(Tracked, BaseGenericSetting):
+class ShortBreaksStatement(Tracked):
     """The council's short breaks statement. The range of services comes from the listings."""
 
     about = models.TextField("introduction", blank=True)
@@ -246,18 +247,6 @@ class ShortBreaksStatement(Tracked, BaseGenericSetting):
     page = models.OneToOneField(Page, on_delete=models.SET_NULL, null=True, editable=False, related_name="+")
 
     history = History()
-
-    panels = [
-        FieldPanel("about"),
-        MultiFieldPanel([FieldPanel("universal"), FieldPanel("targeted"), FieldPanel("specialist")], "Eligibility"),
-        FieldPanel("how_to_ask"),
-        FieldPanel("how_it_suits_carers"),
-        FieldPanel("carers_said"),
-        FieldPanel("if_we_say_no"),
-        FieldRowPanel([FieldPanel("reviewed_on"), FieldPanel("review_by")]),
-    ]
-
-    base_form_class = StaffModelForm
 
     class Meta:
         verbose_name = "short breaks statement"

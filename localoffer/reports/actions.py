@@ -8,6 +8,7 @@ from typing import Any
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import transaction
 from wagtail.log_actions import log
+from wagtail.models import Page
 
 from localoffer.exceptions import ActionError
 from localoffer.lib.personal_data import find_personal_data
@@ -103,7 +104,7 @@ def validate_report_draft(report: AnnualReport) -> list[str]:
 
 
 @transaction.atomic
-def create_report_draft(report: AnnualReport, *, by: AbstractBaseUser) -> None:
+def create_report_draft(report: AnnualReport, *, by: AbstractBaseUser) -> Page:
     """Create a draft edition of the report for board approval. Raises ActionError."""
     locked = AnnualReport.objects.select_for_update(of=("self",)).get(pk=report.pk)
     if errors := validate_report_draft(locked):
@@ -113,6 +114,7 @@ def create_report_draft(report: AnnualReport, *, by: AbstractBaseUser) -> None:
     locked.page = get_boards().place(REPORT, period, locked.paper, by, follows=follows)
     locked.save(update_fields=["page"])
     log(instance=locked, action="localoffer.report.place", user=by)
+    return locked.page
 
 
 def validate_statement_draft(breaks: ShortBreaks) -> list[str]:
@@ -129,10 +131,10 @@ def validate_statement_draft(breaks: ShortBreaks) -> list[str]:
 
 
 @transaction.atomic
-def create_statement_draft(*, by: AbstractBaseUser) -> None:
+def create_statement_draft(*, by: AbstractBaseUser) -> Page:
     """Create a draft edition of the short breaks statement for board approval. Raises ActionError.
 
-    There can be one draft for each review month.
+    There is one draft for each review month, which is brought up to date until it has been submitted.
     """
     breaks = get_short_breaks()
     if errors := validate_statement_draft(breaks):
@@ -141,3 +143,4 @@ def create_statement_draft(*, by: AbstractBaseUser) -> None:
     breaks.statement.page = get_boards().place(STATEMENT, period, build_statement_paper(breaks), by)
     breaks.statement.save()
     log(instance=breaks.statement, action="localoffer.report.place", user=by)
+    return breaks.statement.page

@@ -151,5 +151,5 @@ def describe_statuses(editions: list[Edition]) -> dict[Edition, str]:
     statuses = {}
     for edition in editions:
         handover = handovers.get(edition.pk)
-        statuses[edition] = labels[handover.action] if handover else edition.get_state_display()
+        statuses[edition] = labels[handover.action] if handover else edition.status_label
     return statuses

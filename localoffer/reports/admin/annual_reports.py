@@ -1,20 +1,21 @@
-"""Admin views for annual reports, Local Offer reviews and consultees."""
+"""Admin views for each year's Local Offer review and annual report, and for consultees."""
 
-from dataclasses import dataclass
 from typing import Any
 
 from django import forms
+from django.db import transaction
 from django.http import Http404, HttpRequest, HttpResponse
 from django.urls import URLPattern, path, reverse
 from django.utils.functional import cached_property
 from django.views.generic import TemplateView
+from wagtail.admin.admin_url_finder import ModelAdminURLFinder
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, ObjectList
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.views import generic
 from wagtail.admin.widgets import AdminAutoHeightTextInput
 
 from localoffer.exceptions import ActionError
 from localoffer.models import AnnualReport, ConsultedGroup, OfferReview
+from localoffer.models.reports import FIRST_YEAR
 from localoffer.reports.actions import (
     correct_report,
     create_report_draft,
@@ -23,13 +24,14 @@ from localoffer.reports.actions import (
     validate_freeze,
     validate_report_draft,
 )
+from localoffer.reports.admin.base import PublicationView, send_draft
 from localoffer.reports.annual_report import build_annual_report, find_records_start
 from localoffer.reports.exports import PDF, csv_response, pdf_response
+from localoffer.reports.governance_port import get_boards
 from localoffer.reports.selectors import get_public_report
-from localoffer.ui.tables import DayColumn
-from localoffer.ui.views import BaseAdminView, WorkListViewSet, can_open
+from localoffer.ui.views import BaseAdminView, WorkListViewSet
 from search.lib import dates
-from signpost.dates import AcademicYear
+from signpost.dates import AcademicYear, format_date
 from signpost.errors import ErrorDetail
 from signpost.exports.outline import Outline
 from signpost.screens.action_view import ActionView, Crumb
@@ -38,29 +40,29 @@ from signpost.screens.viewsets import StaffModelViewSet
 DRAFT_NOTICE = "Draft. The figures update automatically until you publish the report."
 
 
-@dataclass(frozen=True, slots=True)
-class YearRow:
-    """An academic year with its published report and its review, if they exist."""
+def describe_status(year: AcademicYear) -> str:
+    """Return the one status of a year's review, report and approval."""
+    if report := _find_report(year):
+        approval = get_boards().standing(report.page).words if report.page else ""
+        return f"Published on {format_date(report.frozen_on)}. {approval}".strip()
+    if not validate_freeze(year):
+        return "Ready to publish"
+    today = dates.today()
+    if today <= year.last:
+        return "Year in progress"
+    if find_records_start(today) > year.last and not OfferReview.objects.filter(begins=year.begins).exists():
+        return "Before this site was set up"
+    return "Review not complete"
 
-    year: AcademicYear
-    report: AnnualReport | None
-    review: OfferReview | None
 
-
-def get_year_rows() -> list[YearRow]:
-    """Return rows from this academic year back to the site's first, or an earlier one with a review or report.
-
-    The previous two years are always included.
-    """
-    reports = {item.begins: item for item in AnnualReport.objects.latest_versions()}
-    reviews = {item.begins: item for item in OfferReview.objects.all()}
+def list_years() -> list[AcademicYear]:
+    """Return the last three academic years, extended to the site's first and to any with a review or report."""
     current = AcademicYear.containing(dates.today()).begins
     records_start = AcademicYear.containing(find_records_start(dates.today()))
-    first = min(current - 2, records_start.begins, *reports, *reviews)
-    return [
-        YearRow(AcademicYear(begins), reports.get(begins), reviews.get(begins))
-        for begins in range(current, first - 1, -1)
-    ]
+    years = [current, current - 2, records_start.begins]
+    years += AnnualReport.objects.values_list("begins", flat=True)
+    years += OfferReview.objects.values_list("begins", flat=True)
+    return [AcademicYear(begins) for begins in range(max(years), min(years) - 1, -1)]
 
 
 class BaseReportView(BaseAdminView):
@@ -76,18 +78,22 @@ class YearsView(BaseReportView, TemplateView):
     template_name = "localoffer/admin/reports/annual_reports.html"
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        rows = [(line, reverse("annual_reports:year", args=[line.year.slug])) for line in get_year_rows()]
-        today = dates.today()
-        return super().get_context_data(lines=rows, today=today, records_start=find_records_start(today), **kwargs)
+        years = list_years()
+        earlier = years[-1].before
+        return super().get_context_data(
+            rows=[(year, describe_status(year)) for year in years],
+            earlier=earlier if earlier.begins >= FIRST_YEAR else None,
+            **kwargs,
+        )
 
 
 def _parse_year(slug: str) -> AcademicYear:
-    """Return this or an earlier academic year, or raise Http404."""
+    """Return a listed or earlier academic year, or raise Http404."""
     try:
         year = AcademicYear.from_slug(slug)
     except ValueError as error:
         raise Http404 from error
-    if year > AcademicYear.containing(dates.today()):
+    if not FIRST_YEAR <= year.begins <= list_years()[0].begins:
         raise Http404
     return year
 
@@ -130,22 +136,53 @@ class BaseYearView(BaseReportView):
         return reverse(f"annual_reports:{name}", args=[self.year.slug, *more])
 
 
-class ReportView(BaseYearView, TemplateView):
-    """Show the report, the available actions and any errors that block them."""
+class ReportView(BaseYearView, PublicationView):
+    """Show the year's status, its available actions, the form for its review, and its report."""
 
     template_name = "localoffer/admin/reports/annual_report.html"
+    edit_permission = "localoffer.change_offerreview"
+    success_message = "The review has been saved."
+    panel = ObjectList(
+        [
+            FieldRowPanel([FieldPanel("reviewed_on"), FieldPanel("next_on")]),
+            InlinePanel(
+                "consultations",
+                heading="Consultation",
+                label="Group",
+                help_text="Do not name individuals. The annual report lists any statutory consultees who were not consulted.",
+                panels=[
+                    FieldRowPanel([FieldPanel("group"), FieldPanel("asked_on")]),
+                    FieldPanel("how"),
+                    FieldPanel("said"),
+                ],
+            ),
+            FieldPanel("how_families_took_part"),
+            FieldPanel("what_changed"),
+            FieldPanel("without_the_internet"),
+        ]
+    ).bind_to_model(OfferReview)
+
+    def get_object(self) -> OfferReview:
+        return OfferReview.objects.filter(begins=self.year.begins).first() or OfferReview(begins=self.year.begins)
+
+    @transaction.atomic
+    def submit(self, form: Any) -> None:
+        review = self.save(form)
+        # A year that has a review is owed a report.
+        if review.is_blank():
+            review.delete()
+            self.success_message = "The review is blank, so this year has none."
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        review = OfferReview.objects.filter(begins=self.year.begins).first()
-        review_url = self._review_url(review)
+        page = self.report.page if self.report else None
         return super().get_context_data(
             report=self.report,
+            status=describe_status(self.year),
+            standing=get_boards().standing(page) if page else None,
             here=self.year_url("year"),
             paper=self.paper,
             worth=self.status_note,
             acts=self._list_actions() if self.user_has_permission("add") else [],
-            review_url=review_url if can_open(self.request, review_url) else "",
-            review=review,
             files=[("CSV", self.year_url("file", "csv"))]
             + ([("PDF", self.year_url("file", "pdf"))] if PDF.is_available() else []),
             **kwargs,
@@ -162,11 +199,6 @@ class ReportView(BaseYearView, TemplateView):
 
     def _describe(self, url_name: str, view: type[ActionView], errors: list[str]) -> dict[str, Any]:
         return {"url": self.year_url(url_name), "label": view.page_title, "intro": view.intro, "errors": errors}
-
-    def _review_url(self, review: OfferReview | None) -> str:
-        if review:
-            return reverse("offer_reviews:edit", args=[review.pk])
-        return f"{reverse('offer_reviews:add')}?begins={self.year.begins}"
 
 
 class ReportFileView(BaseYearView, TemplateView):
@@ -213,15 +245,14 @@ class PublishView(ReportActionView):
 
 
 class CreateDraftView(ReportActionView):
-    page_title = "Create draft for approval"
-    intro = "Copies the report to a draft under Strategies, for the lead officer to submit for approval."
-    success_message = "Draft created under Strategies. The lead officer can now submit it for approval."
+    page_title = "Send for approval"
+    intro = "The lead officer gets a copy of the report to submit to the boards."
 
     def get_blocking_errors(self) -> list[str]:
         return [] if self.object else [ErrorDetail("Publish the report first.", code="not_published")]
 
     def run(self, **values: Any) -> None:
-        create_report_draft(self.object, by=self.by)
+        self.success_message = send_draft(create_report_draft(self.object, by=self.by), self.by)
 
 
 class CorrectionForm(forms.Form):
@@ -269,48 +300,9 @@ class AnnualReportViewSet(WorkListViewSet):
         ]
 
 
-class _NewReviewView(generic.CreateView):
-    """Prefill the academic year from the query string."""
-
-    def get_initial(self) -> dict[str, Any]:
-        begins = self.request.GET.get("begins", "")
-        return super().get_initial() | ({"begins": begins} if begins.isdecimal() else {})
-
-
-class OfferReviewViewSet(StaffModelViewSet):
-    """The yearly reviews of the Local Offer."""
-
-    model = OfferReview
-    name = "offer_reviews"
-    icon = "view"
-    menu_label = "Local Offer reviews"
-    add_view_class = _NewReviewView
-    copy_view_enabled = False
-    list_display = [
-        "__str__",
-        DayColumn("reviewed_on", label="Review date"),
-        DayColumn("next_on", label="Next review due"),
-    ]
-    edit_handler = ObjectList(
-        [
-            FieldPanel("begins"),
-            FieldRowPanel([FieldPanel("reviewed_on"), FieldPanel("next_on")]),
-            InlinePanel(
-                "consultations",
-                heading="Consultation",
-                label="Group",
-                help_text="Do not name individuals. The annual report lists any statutory consultees who were not consulted.",
-                panels=[
-                    FieldRowPanel([FieldPanel("group"), FieldPanel("asked_on")]),
-                    FieldPanel("how"),
-                    FieldPanel("said"),
-                ],
-            ),
-            FieldPanel("how_families_took_part"),
-            FieldPanel("what_changed"),
-            FieldPanel("without_the_internet"),
-        ]
-    )
+class ReviewURLFinder(ModelAdminURLFinder):
+    def construct_edit_url(self, instance: OfferReview) -> str:
+        return reverse("annual_reports:year", args=[instance.year.slug])
 
 
 class ConsultedGroupViewSet(StaffModelViewSet):

@@ -1,28 +1,49 @@
-"""Admin views for checking the short breaks statement and creating a draft for approval."""
+"""The page on which the short breaks statement is written, checked and sent for approval."""
 
 from typing import Any
 
+from django.db import transaction
 from django.urls import URLPattern, path, reverse
-from django.views.generic import TemplateView
+from wagtail.admin.admin_url_finder import ModelAdminURLFinder
+from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel, ObjectList
 
 from localoffer.models import ShortBreaksStatement
-from localoffer.reports.actions import create_statement_draft, validate_statement_draft
+from localoffer.reports.actions import create_statement_draft
+from localoffer.reports.admin.base import PublicationView, send_draft
 from localoffer.reports.governance_port import get_boards
 from localoffer.reports.short_breaks import get_short_breaks
-from localoffer.ui.views import BaseAdminView, WorkListViewSet
+from localoffer.ui.views import WorkListViewSet
 from search.lib import dates
-from signpost.screens.action_view import ActionView, Crumb
-
-SETTING = "localoffer", "shortbreaksstatement"
 
 
-class StatementView(BaseAdminView, TemplateView):
-    """Show the statement, its gaps and the available actions."""
+class StatementView(PublicationView):
+    """Show the statement's status, gaps, text and listings."""
 
     model = ShortBreaksStatement
     page_title = "Short breaks statement"
-    permission_required = "view"
     template_name = "localoffer/admin/reports/short_breaks.html"
+    edit_permission = "localoffer.change_shortbreaksstatement"
+    panel = ObjectList(
+        [
+            FieldPanel("about"),
+            MultiFieldPanel([FieldPanel("universal"), FieldPanel("targeted"), FieldPanel("specialist")], "Eligibility"),
+            FieldPanel("how_to_ask"),
+            FieldPanel("how_it_suits_carers"),
+            FieldPanel("carers_said"),
+            FieldPanel("if_we_say_no"),
+            FieldRowPanel([FieldPanel("reviewed_on"), FieldPanel("review_by")]),
+        ]
+    ).bind_to_model(ShortBreaksStatement)
+
+    def get_object(self) -> ShortBreaksStatement:
+        return ShortBreaksStatement.objects.first() or ShortBreaksStatement()
+
+    @transaction.atomic
+    def submit(self, form: Any) -> None:
+        self.save(form)
+        self.success_message = "The statement has been saved and published."
+        if "send" in self.request.POST:
+            self.success_message += f" {send_draft(create_statement_draft(by=self.by), self.by)}"
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         held = get_short_breaks()
@@ -32,28 +53,18 @@ class StatementView(BaseAdminView, TemplateView):
             held=held,
             kinds=[(group, links[group.code]) for group in held.by_kind],
             to_do=list(held.to_do(today=dates.today())),
-            may_change=self.permission_policy.user_has_permission(self.request.user, "change"),
-            words_url=reverse("wagtailsettings:edit", args=SETTING),
-            place_url=reverse("short_breaks:place"),
-            refusals=validate_statement_draft(held),
             standing=get_boards().standing(page) if page else None,
             **kwargs,
         )
 
 
-class CreateDraftView(ActionView):
-    model = ShortBreaksStatement
-    http_method_names = ["post"]
-    page_title = "Create draft for approval"
-    action = staticmethod(create_statement_draft)
-    success_message = "Draft created under Strategies. The lead officer can now submit it for approval."
-
-    def get_crumbs(self) -> list[Crumb]:
-        return [(StatementView.page_title, reverse("short_breaks:index"))]
+class StatementURLFinder(ModelAdminURLFinder):
+    def construct_edit_url(self, instance: ShortBreaksStatement) -> str:
+        return reverse("short_breaks:index")
 
 
 class ShortBreaksViewSet(WorkListViewSet):
-    """There is a single statement, whose text is edited under Settings."""
+    """There is a single statement, so there is no list."""
 
     model = ShortBreaksStatement
     name = "short_breaks"
@@ -62,7 +73,4 @@ class ShortBreaksViewSet(WorkListViewSet):
     form_fields = ["about"]
 
     def get_urlpatterns(self) -> list[URLPattern]:
-        return [
-            path("", self.construct_view(StatementView), name="index"),
-            path("create-draft/", self.construct_view(CreateDraftView), name="place"),
-        ]
+        return [path("", self.construct_view(StatementView), name="index")]

@@ -127,15 +127,15 @@ def test_date_picker_initialises(live_demonstration, admin):
 
 
 def test_typed_date_is_not_replaced_with_today(live_demonstration, admin):
-    for begins, typed in ((2017, "12/07/2025"), (2018, "2025-07-12"), (2019, "31/02/2025")):
-        admin.goto(f"{live_demonstration}/admin/offer_reviews/new/?begins={begins}")
+    for year, typed in (("2017-18", "12/07/2025"), ("2018-19", "2025-07-12"), ("2019-20", "31/02/2025")):
+        admin.goto(f"{live_demonstration}/admin/annual_reports/{year}/")
         day = admin.get_by_label("Review date")
         day.click()
         day.press_sequentially(typed)
         day.press("Tab")
 
         assert day.input_value() == typed
-        follow(admin.get_by_role("button", name="Create"))
+        follow(admin.get_by_role("button", name="Save review"))
 
     admin.get_by_text("Enter a date, such as 28/11/2026.").wait_for()
     reviewed = OfferReview.objects.order_by("-pk").values_list("reviewed_on", flat=True)

@@ -119,10 +119,9 @@ def test_edit_short_breaks_statement(editor: Page) -> None:
     editor.goto("/admin/short_breaks/")
     checks.assert_accessible(editor)
     looked_at(editor, "short-breaks")
-    follow(editor.get_by_role("link", name="Edit statement"))
     editor.get_by_role("textbox", name="How to challenge a decision").fill("Ask us for a second look within 20 days.")
     looked_at(editor, "short-breaks-words")
-    follow(editor.get_by_role("button", name="Save"))
+    follow(editor.get_by_role("button", name="Save", exact=True))
 
     editor.goto("/admin/short_breaks/")
     follow(editor.get_by_role("link", name="View live"))

@@ -9,6 +9,7 @@ import pytest
 from bs4 import BeautifulSoup
 from django.core.exceptions import ValidationError
 from django.test import Client
+from django.urls import reverse
 from hypothesis import given
 from hypothesis import strategies as st
 from wagtail.models import PageLogEntry
@@ -452,8 +453,7 @@ def test_an_editor_writes_the_review_and_freezes_the_report(editor: Client) -> N
     create_comment(date(2026, 3, 1))
     assert dashboard_links(editor)["1 annual report to publish: 2025/26"] == "/admin/annual_reports/"
     assert "Complete the Local Offer review first" in text(page(editor, ADMIN_URL))
-    form = form_of(editor, "/admin/offer_reviews/new/?begins=2025")
-    assert form["begins"] == ["2025"]
+    form = form_of(editor, ADMIN_URL)
     parents = ConsultedGroup.objects.get(code="parents")
     consultation = {
         "consultations-TOTAL_FORMS": "1",
@@ -461,7 +461,11 @@ def test_an_editor_writes_the_review_and_freezes_the_report(editor: Client) -> N
         "consultations-0-how": "A survey",
         "consultations-0-ORDER": "1",
     }
-    editor.post("/admin/offer_reviews/new/", form | {"reviewed_on": "2026-07-01"} | consultation)
+    editor.post(ADMIN_URL, form | {"reviewed_on": "2026-07-01"} | consultation)
+    assert OfferReview.objects.get(begins=2025).consultations.get().group == parents
+    assert "Ready to publish" in text(page(editor, "/admin/annual_reports/"))
+    editor.post(reverse("consulted_groups:delete", args=[parents.pk]))
+    assert ConsultedGroup.objects.contains(parents)
 
     editor.post(f"{ADMIN_URL}publish/")
     editor.post(f"{ADMIN_URL}create-draft/")
@@ -472,7 +476,10 @@ def test_an_editor_writes_the_review_and_freezes_the_report(editor: Client) -> N
     shown = page(editor, ADMIN_URL)
     assert shown.select_one(f"a[href='{PUBLIC_URL}']")
     assert not shown.select("form[action$='publish/']")
-    assert "Published on 24 November 2026" in text(page(editor, "/admin/annual_reports/"))
+    status = "Published on 24 November 2026. Not yet submitted for approval."
+    assert status in text(shown)
+    assert status in text(page(editor, "/admin/annual_reports/"))
+    assert Edition.objects.get().status_label == "Not yet submitted for approval"
     assert editor.get(f"{ADMIN_URL}file/csv/").status_code == 200
 
 
@@ -499,6 +506,16 @@ def test_auditor_cannot_publish(editor: Client) -> None:
     assert not page(auditor, ADMIN_URL).select("form[action$='publish/']")
     assert auditor.post(f"{ADMIN_URL}publish/").status_code == 302
     assert not AnnualReport.objects.exists()
+    auditor.post(ADMIN_URL, form_of(editor, ADMIN_URL) | {"what_changed": "Nothing."})
+    assert OfferReview.objects.get().what_changed != "Nothing."
+
+
+def test_a_review_that_is_left_blank_is_removed(editor: Client) -> None:
+    OfferReview.objects.create(begins=2025, what_changed="The wrong year.")
+
+    editor.post(ADMIN_URL, form_of(editor, ADMIN_URL) | {"what_changed": ""})
+
+    assert not OfferReview.objects.exists()
 
 
 @pytest.mark.parametrize(
@@ -520,7 +537,7 @@ def test_a_year_before_the_site_existed_is_not_ready_to_publish() -> None:
 
     cells = page(signed_in("Editor"), "/admin/annual_reports/").select(".editor-confirm th + td")
 
-    assert [text(cell) for cell in cells] == ["Draft", "Ready to publish", "Before this site was set up"]
+    assert [text(cell) for cell in cells] == ["Year in progress", "Review not complete", "Before this site was set up"]
 
 
 def test_the_reminder_stays_until_the_report_is_published(editor: Client, settings) -> None:

@@ -8,10 +8,12 @@ from jsonschema import Draft202012Validator
 
 from cms.bootstrap.site import create_home_page, create_strategies_page
 from cms.models import ShortBreaksStatementPage, User
-from governance.bodies.actions import registers
+from governance.bodies.actions import appointments, registers
 from governance.core.ledger.actors import Command
 from governance.documents.actions import editions
-from governance.models import Body, Document, Edition
+from governance.documents.drafting.selectors import get_sent_at
+from governance.models import Body, Document, Edition, Post
+from governance.states import EditionState
 from localoffer.coverage.selectors import CoverageStatus, get_checklist
 from localoffer.exceptions import ActionError
 from localoffer.imports.actions.run import import_services
@@ -21,6 +23,7 @@ from localoffer.reports.actions import create_statement_draft
 from localoffer.reports.short_breaks import get_short_breaks, infer_break_kinds
 from tests.accounts import signed_in
 from tests.errors import raises_code
+from tests.factories import governance as making
 from tests.localoffer.support.council import TODAY, page, text
 from tests.localoffer.support.editors import form_of
 from tests.localoffer.support.feeds import a_service
@@ -28,7 +31,6 @@ from tests.localoffer.support.oruk_feed import get
 
 PUBLIC_URL = "/local-offer/short-breaks-statement/"
 ADMIN_URL = "/admin/short_breaks/"
-SETTINGS_URL = "/admin/settings/localoffer/shortbreaksstatement/"
 EVENING, MORNING = time(18), time(9)
 
 
@@ -141,7 +143,10 @@ def test_draft_is_a_snapshot_of_the_statement(offer: None) -> None:
     assert edition.slug == "october-2026"
     assert drafted.validate_draft() == []
     assert "Loft Nights" in drafted.readable_html()
-    with raises_code(ActionError, "draft_not_created"):  # the same month again
+    with raises_code(ActionError, "draft_locked"):  # the same month again, by someone who cannot edit drafts
+        create_statement_draft(by=editor)
+    Edition.objects.update(state=EditionState.IN_GOVERNANCE)
+    with raises_code(ActionError, "draft_not_created"):
         create_statement_draft(by=editor)
     assert ShortBreaksStatementPage.objects.count() == 1
 
@@ -152,10 +157,11 @@ def test_editor_edits_the_statement_and_sees_gaps(offer: None) -> None:
     create_break("Loft Nights", "evening")
     assert "Add how to apply." in text(page(editor, ADMIN_URL))
 
-    url = editor.get(SETTINGS_URL, follow=True).redirect_chain[-1][0]
     fields = {"how_to_ask": "Call us.", "targeted": "Any child.", "how_it_suits_carers": "Weekends are hardest."}
-    editor.post(url, form_of(editor, url) | fields | {"reviewed_on": "2026-10-01"})
-    editor.post(f"{ADMIN_URL}create-draft/")
+    refused = editor.post(ADMIN_URL, form_of(editor, ADMIN_URL) | fields | {"send": "yes"})
+    assert refused.context["form"].has_error("__all__", "statement_incomplete")
+    assert "Weekends are hardest." in refused.text
+    editor.post(ADMIN_URL, form_of(editor, ADMIN_URL) | fields | {"reviewed_on": "2026-10-01", "send": "yes"})
 
     statement = ShortBreaksStatement.objects.get()
     assert statement.page is not None
@@ -163,7 +169,29 @@ def test_editor_edits_the_statement_and_sees_gaps(offer: None) -> None:
     content = text(page(editor, ADMIN_URL))
     assert "Add how to apply." not in content
     assert "No short break is listed: overnight." in content
-    assert not page(signed_in("Auditor"), ADMIN_URL).select("form[action$='create-draft/']")
+    auditor = signed_in("Auditor")
+    assert not page(auditor, ADMIN_URL).select(f"form[action='{ADMIN_URL}']")
+    auditor.post(ADMIN_URL, {"how_to_ask": "Do not."})
+    assert ShortBreaksStatement.objects.get().how_to_ask == "Call us."
+
+
+def test_only_sending_changes_the_draft_and_tells_the_lead_officer(offer: None) -> None:
+    document = create_statement_document()
+    lead = making.person("Lee Lead", signs_in=True)
+    appointments.appoint(
+        person=lead, body=document.overseen_by, post=Post.LEAD_OFFICER, valid_from=making.LONG_AGO, by=making.BY
+    )
+    create_statement()
+    editor = signed_in("Editor")
+
+    def save(**fields: str) -> str:
+        editor.post(ADMIN_URL, form_of(editor, ADMIN_URL) | fields)
+        return ShortBreaksStatementPage.objects.get().get_latest_revision_as_object().readable_html()
+
+    assert "Call us." in save(send="yes")
+    assert get_sent_at(Edition.objects.get())
+    assert "Write to us." not in save(how_to_ask="Write to us.")
+    assert "Write to us." in save(send="yes")
 
 
 @pytest.mark.usefixtures("new_council")

@@ -19,11 +19,7 @@ from signpost.hidden_content.check import check_file
 from signpost.hidden_content.forms import HiddenContentMixin
 
 # Signpost writes the other types from the Local Offer's own data.
-_KINDS = [
-    choice
-    for choice in Document.Kind.choices
-    if choice[0] not in (Document.Kind.LOCAL_OFFER_REPORT, Document.Kind.SHORT_BREAKS)
-]
+_KINDS = [choice for choice in Document.Kind.choices if choice[0] not in Document.LOCAL_OFFER_KINDS]
 
 
 def _read(upload: UploadedFile) -> bytes:
