@@ -205,7 +205,7 @@ class Edition(Ledgered):
             case EditionState.IN_FORCE | EditionState.ADOPTED:
                 parts = ["In force"]
             case _:
-                return f"{self.get_state_display()}."
+                return f"{self.status_label}."
         if self.period_ends and self.is_past_its_end(on):
             parts.append(f"its end date passed in {self.period_ends.year}")
         if self.under_review_since:

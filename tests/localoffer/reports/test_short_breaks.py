@@ -8,7 +8,9 @@ from jsonschema import Draft202012Validator
 
 from cms.bootstrap.site import create_home_page, create_strategies_page
 from cms.models import ShortBreaksStatementPage, User
+from governance.approvals.actions.effects.rounds import set_edition_state
 from governance.bodies.actions import appointments, registers
+from governance.core.ledger import chain
 from governance.core.ledger.actors import Command
 from governance.documents.actions import editions
 from governance.documents.drafting.selectors import get_sent_at
@@ -145,7 +147,8 @@ def test_draft_is_a_snapshot_of_the_statement(offer: None) -> None:
     assert "Loft Nights" in drafted.readable_html()
     with raises_code(ActionError, "draft_locked"):  # the same month again, by someone who cannot edit drafts
         create_statement_draft(by=editor)
-    Edition.objects.update(state=EditionState.IN_GOVERNANCE)
+    with chain.write_transaction():
+        set_edition_state(edition=edition, state=EditionState.IN_GOVERNANCE, by=making.BY)
     with raises_code(ActionError, "draft_not_created"):
         create_statement_draft(by=editor)
     assert ShortBreaksStatementPage.objects.count() == 1
