@@ -161,6 +161,7 @@ class ReportView(BaseYearView, PublicationView):
             FieldPanel("without_the_internet"),
         ]
     ).bind_to_model(OfferReview)
+    form_class = panel.get_form_class()
 
     def get_object(self) -> OfferReview:
         return OfferReview.objects.filter(begins=self.year.begins).first() or OfferReview(begins=self.year.begins)

@@ -17,7 +17,6 @@ class PublicationView(PanelMixin, ActionView):
     """Whoever can view `model` reads the page. Its form needs `edit_permission`."""
 
     permission_required = "view"
-    form_class = None  # type: ignore[assignment]  # `panel` supplies it
     panel: Panel
     edit_permission: str
 

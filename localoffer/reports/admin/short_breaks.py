@@ -34,6 +34,7 @@ class StatementView(PublicationView):
             FieldRowPanel([FieldPanel("reviewed_on"), FieldPanel("review_by")]),
         ]
     ).bind_to_model(ShortBreaksStatement)
+    form_class = panel.get_form_class()
 
     def get_object(self) -> ShortBreaksStatement:
         return ShortBreaksStatement.objects.first() or ShortBreaksStatement()

@@ -156,6 +156,6 @@ def test_review_date_cannot_be_in_the_past(in_force, send_board):
     ],
 )
 def test_status_sentence(fields, sentence):
-    edition = Edition(**{"state": EditionState.IN_FORCE} | fields)
+    edition = Edition(document=Document(), **{"state": EditionState.IN_FORCE} | fields)
 
     assert edition.standing_on(date(2025, 3, 13)) == sentence
