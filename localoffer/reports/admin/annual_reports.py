@@ -144,7 +144,8 @@ class ReportView(BaseYearView, PublicationView):
     success_message = "The review has been saved."
     panel = ObjectList(
         [
-            FieldRowPanel([FieldPanel("reviewed_on"), FieldPanel("next_on")]),
+            FieldPanel("reviewed_on"),
+            FieldPanel("next_on"),
             InlinePanel(
                 "consultations",
                 heading="Consultation",
