@@ -6,6 +6,7 @@ from typing import Any
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import transaction
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 from django.utils.text import slugify
@@ -24,6 +25,7 @@ from localoffer.exceptions import ActionError as LocalOfferError
 from localoffer.models import AnnualReport, ShortBreaksStatement
 from localoffer.reports import governance_port
 from localoffer.reports.governance_port import ApprovalStatus
+from signpost.dates import format_date
 from signpost.exports.outline import Bullets, Heading, Outline, Paragraph, Part, Table
 
 # The system creates the draft, and the document's lead officer submits it.
@@ -102,8 +104,10 @@ class GovernanceBoards:
         progress_url = reverse("drafts:progress", args=[edition.pk])
         if edition.state == EditionState.DRAFTING:
             return ApprovalStatus(f"{edition.status_label}.", progress_url=progress_url)
-        if approval_status.is_public(edition):
-            return ApprovalStatus("Approved.", edition.get_absolute_url(), progress_url)
+        if pin := approval_status.public_pin(edition):
+            # The page that shows this may have been edited since.
+            words = f"The version of {format_date(timezone.localdate(pin.pinned_at))} was approved."
+            return ApprovalStatus(words, edition.get_absolute_url(), progress_url)
         if edition.state == EditionState.IN_GOVERNANCE:
             return ApprovalStatus("Awaiting approval.", progress_url=progress_url)
         return ApprovalStatus("", progress_url=progress_url)
