@@ -49,7 +49,6 @@ def import_workbook(council):
         },
     )
     save(page, "Preview import")
-    save(page, "Preview changes")
     apply_import(page)
 
 
