@@ -62,6 +62,7 @@ class Task:
     group: Group | None = None
     # The name of the line that it shares with similar tasks, if their titles differ.
     kind: str = ""
+    is_set_up_step: bool = False
 
     @property
     def sentence(self) -> str:
@@ -79,6 +80,7 @@ class Task:
             subject=self.subject,
             since=None if self.is_deadline else self.on,
             kind=self.kind,
+            is_set_up_step=self.is_set_up_step,
         )
 
     def _get_subject_url(self) -> str:

@@ -26,7 +26,8 @@ def release_tasks(on: date) -> Iterator[Task]:
         if all(indicator.latest.year < year - 1 for indicator in imported):
             yield Task(on, "Update the national figures", "Upload release", imported[0], url, f"{source} for {year}")
     elif first := release.get_national_indicators().first():
-        yield Task(on, "Upload the national figures", "Upload release", first, url, f"{source} fills in the scorecard")
+        context = f"{source} fills in the scorecard"
+        yield Task(on, "Upload the national figures", "Upload release", first, url, context, is_set_up_step=True)
 
 
 def actual_tasks(on: date) -> Iterator[Task]:

@@ -17,6 +17,7 @@ from governance.indicators.periods import parse_period
 from governance.models import LedgerEntry, Reading
 from governance.plan.scorecard import get_scorecard
 from search.models import LoadedTable
+from tests.cms.onboarding.support import finish_list
 from tests.errors import raises_code
 from tests.governance.indicators.tables import BY, load, row, set_council
 from tests.governance.support import approval_rounds, officers
@@ -184,9 +185,11 @@ def test_an_upgrade_marks_a_figure_for_a_running_period_as_provisional(client, i
     assert list_tasks(home_tasks.actual_tasks(TODAY)) == ["Say whether a figure is a forecast"]
 
 
-def test_a_new_site_has_a_task_to_upload_the_national_figures():
+def test_a_new_site_has_a_task_to_upload_the_national_figures(admin_client):
     actions.create_default_indicators(by=BY)
     lead = officers.signed_in(approval_rounds.boards().lead)
+    assert "Upload the national figures" not in officers.words(lead.get("/admin/")), "the set-up list has this step"
+    finish_list(admin_client)
     assert "Upload the national figures" in officers.words(lead.get("/admin/"))
 
     load(row(2024, 100), slug="ehc-plans")
