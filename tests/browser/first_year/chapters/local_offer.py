@@ -34,7 +34,6 @@ def import_schools(council, file, expected):
 
 
 def apply_import(page):
-    select(page, "Apply import")
     save(page, "Apply import")
 
 
@@ -50,7 +49,6 @@ def import_workbook(council):
         },
     )
     save(page, "Preview import")
-    save(page, "Preview changes")
     apply_import(page)
 
 
