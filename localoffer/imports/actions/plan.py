@@ -22,6 +22,7 @@ from localoffer.imports.exceptions import InvalidRowError
 from localoffer.imports.feeds.client import FeedClient
 from localoffer.imports.formats import csv_table, outpost_csv
 from localoffer.imports.formats.csv_table import UnmappedColumnsError
+from localoffer.imports.formats.table.columns import SKIP
 from localoffer.imports.formats.warnings import WarningLog
 from localoffer.imports.preview.categories import CategoryCollector
 from localoffer.imports.preview.facts import FactFinder
@@ -140,8 +141,8 @@ def populate_plan(
         if plan.file:
             with plan.file.open("rb") as file:
                 plan.trouble = "\n".join(warn_about_accents(file) + plan.warnings)
-        # A table stays until the review ends, so that its columns can be changed.
-        if not read_columns(plan):
+        # A table stays until the review ends, so that its columns can be changed. Skipped ones may be personal.
+        if SKIP in plan.source.columns.values() or not read_columns(plan):
             delete_upload(plan)
         source.last_read_on = dates.today()
         source.save(update_fields=["last_read_on"])

@@ -71,11 +71,20 @@ def test_matched_columns_are_skipped_and_can_be_changed_from_the_preview(editor:
     assert "To add (1)" in page.text
     assert columns_url in page.text
 
-    page = editor.post(columns_url, {"column-0": "name", "column-1": "skip"}, follow=True)
     file = ImportPlan.objects.get().file
+    page = editor.post(columns_url, {"column-0": "name", "column-1": "skip"}, follow=True)
+    assert not file.storage.exists(file.name)
     editor.post(page.request["PATH_INFO"], {"apply": "1", "effects": page.context["effects_digest"]})
 
     assert Service.objects.values_list("name", "description").get() == ("Sunbeams", "")
+
+
+def test_an_upload_is_deleted_once_it_is_applied(editor: Client, source: Source) -> None:
+    page = upload_file(editor, source, "clubs.csv", "Name\nSunbeams\n")
+    file = ImportPlan.objects.get().file
+
+    editor.post(page.request["PATH_INFO"], {"apply": "1", "effects": page.context["effects_digest"]})
+
     assert not file.storage.exists(file.name)
     assert not ImportPlan.objects.get().file
 
