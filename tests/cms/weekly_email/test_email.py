@@ -25,6 +25,7 @@ from governance.states import Outcome
 from localoffer.models import BankHoliday
 from search import bootstrap
 from signpost.home.tasks import TASKS_HOOK, Group, TaskRow
+from tests.cms.onboarding.support import finish_list
 from tests.factories import governance as making
 from tests.governance.support import officers
 
@@ -154,7 +155,8 @@ def test_context_and_housekeeping_are_left_out_by_default(editor_user, remind):
     assert "Tidy up" not in body
 
 
-def test_the_email_and_the_home_page_have_the_same_lines_in_the_same_groups(editor_user, client, remind):
+def test_the_email_and_the_home_page_have_the_same_lines_in_the_same_groups(editor_user, client, remind, admin_client):
+    finish_list(admin_client)
     today = timezone.localdate()
     rows = [
         TaskRow(Group.DUE_SOON, "Book a hall", "", "Open", "/admin/hall/", due_on=today + timedelta(days=60)),

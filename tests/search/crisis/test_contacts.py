@@ -21,6 +21,7 @@ from search.models import CrisisContact, LoadedTable
 from signpost.dates import format_date
 from signpost.errors import error_codes
 from tests.accounts import signed_in
+from tests.cms.onboarding.support import finish_list
 from tests.localoffer.support.editors import dashboard_links, form_of, read_form
 
 TODAY = date(2026, 11, 24)
@@ -80,6 +81,7 @@ def test_daily_command_lists_contacts_due_a_check(own_index, capsys):
 @pytest.mark.usefixtures("contacts")
 def test_editor_is_prompted_and_can_confirm_contacts():
     editor = signed_in("Editor")
+    finish_list(editor)
     assert [address for says, address in dashboard_links(editor).items() if "crisis contact" in says] == [CONFIRM]
     assert "0800 1111" in editor.get(CONFIRM).content.decode()
 
@@ -181,6 +183,7 @@ def test_editor_changes_an_instruction():
 @pytest.mark.usefixtures("contacts")
 def test_local_numbers_are_asked_for_and_lead_their_theme_once_entered():
     editor = signed_in("Editor")
+    finish_list(editor)
     assert LOCAL in dashboard_links(editor).values()
     assert slugs_for("school hurt my child") == ["999", "nspcc", "childline"]
 
