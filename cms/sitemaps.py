@@ -11,6 +11,7 @@ from wagtail.models import Page
 
 from cms.translations.selectors import public_translations
 from governance.models import Decision
+from governance.overview.public import has_content
 from localoffer.listings.sessions import has_sessions
 from localoffer.models import Service
 from localoffer.places_to_go.selectors import has_places
@@ -54,17 +55,18 @@ class IndexSitemap(Sitemap):
     """The governance index pages, and "You said, we did"."""
 
     def items(self) -> list[str]:
-        names = (
+        names = [
             "documents",
             "decisions",
             "bodies",
             "meetings",
-            "forward-plan",
             "consultations",
             "plan",
             "indicators",
             "scrutiny",
-        )
+        ]
+        if has_content("forward-plan"):
+            names.append("forward-plan")
         return [*(f"governance:{name}" for name in names), "you-said-we-did"]
 
     def location(self, item: str) -> str:

@@ -6,7 +6,7 @@ from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 from wagtail import hooks
 
-from cms.admin import bulk_publish, dashboard, home_tasks, index_pages, menu, page_approval, workflow_reports
+from cms.admin import bulk_publish, dashboard, home_tasks, index_pages, menu, page_approval
 from signpost import features
 
 features.admin_urls.add(
@@ -15,7 +15,6 @@ features.admin_urls.add(
     path("more/", index_pages.show_more, name="more-index"),
 )
 
-hooks.register("construct_reports_menu", workflow_reports.hide_report_menu_items)
 # Last, because these move entries into submenus, where another hook would not find them.
 hooks.register("construct_main_menu", menu.arrange_main_menu, order=1000)
 hooks.register("construct_reports_menu", menu.arrange_reports_menu, order=1000)

@@ -11,8 +11,10 @@ from cms.admin.role_menus import split_by_role
 _INDEX_PAGES = {"reports": "reports-index", "settings": "settings-index"}
 PAGES_AND_MEDIA = ("explorer", "images", "documents", "snippets", "forms")
 FOOTER_SETTINGS = ("footer-links", "accessibility-statement", "privacy-notice")
-ADVANCED_SETTINGS = ("sites", "locales", "collections", "workflows", "workflow-tasks", "statutory-officers")
-PAGE_REPORTS = ("locked-pages", "workflows", "workflow-tasks", "aging-pages", "page-types-usage")
+ADVANCED_SETTINGS = ("locales", "collections", "statutory-officers")
+# Wagtail's entries that have no job here. `SITE_URL` defines the one site, Signpost builds its own workflows, the
+# tracker follows them, and Guides has the review dates.
+UNUSED_ENTRIES = ("sites", "workflows", "workflow-tasks", "locked-pages", "aging-pages", "page-types-usage")
 
 
 def arrange_main_menu(request: HttpRequest, items: list[MenuItem]) -> None:
@@ -42,6 +44,7 @@ def _link_to_index_page(item: MenuItem) -> MenuItem:
 
 
 def arrange_settings_menu(request: HttpRequest, items: list[MenuItem]) -> None:
+    _remove_unused(items)
     _add_locales(request, items)
     _move_to_submenu(
         items, lambda item: item.name in FOOTER_SETTINGS, "Footer and legal pages", icon="link", order=1000
@@ -51,7 +54,11 @@ def arrange_settings_menu(request: HttpRequest, items: list[MenuItem]) -> None:
 
 
 def arrange_reports_menu(request: HttpRequest, items: list[MenuItem]) -> None:
-    _move_to_submenu(items, lambda item: item.name in PAGE_REPORTS, "Page reports", icon="doc-empty", order=2000)
+    _remove_unused(items)
+
+
+def _remove_unused(items: list[MenuItem]) -> None:
+    items[:] = [item for item in items if item.name not in UNUSED_ENTRIES]
 
 
 def _add_locales(request: HttpRequest, items: list[MenuItem]) -> None:

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from copy import copy
 from itertools import chain
 from operator import attrgetter
+from typing import Any
 
 from django.http import HttpRequest
 from django.urls import reverse
@@ -14,12 +15,21 @@ from wagtail.admin.menu import Menu, MenuItem, SubmenuMenuItem
 
 from cms.home import roles
 from governance.core.permissions import INFORMATION_POSTS
+from governance.models import ErasureRequest, LegalHold, Override
+from signpost.caching.lookups import cache_until_changed
 
 # These need the post of monitoring officer or data protection officer, which no role gives.
 STATUTORY_OFFICER_ENTRIES = ("governance_admin:disclosure", "governance_admin:disposal")
+# Most councils never need these, and the first of each is made from its record. Only the roles that oversee them
+# see an empty register.
+RARE_REGISTERS = {
+    "erasures_register:index": ErasureRequest,
+    "holds_register:index": LegalHold,
+    "overrides_register:index": Override,
+}
+_OVERSEEING_ROLES = frozenset({"Monitoring officer", "Data protection officer", "Auditor"})
 
 _TRACKER = "governance_admin:editions"
-_EDITORS_STRATEGIES = "drafts:index"
 _MEETINGS = "governance_admin:meetings"
 _DECISIONS = "decisions_admin:index"
 _SCRUTINY = "scrutiny_admin:index"
@@ -53,7 +63,7 @@ _EVERYDAY: dict[str, tuple[str, ...]] = {
         *_MODERATION,
         "wagtailadmin_explore_root",
         "guides:index",
-        _EDITORS_STRATEGIES,
+        "drafts:index",
         "reviews:overview",
         "imports:index",
         _ALERT_BANNERS,
@@ -91,8 +101,6 @@ def _get_everyday_urls(request: HttpRequest) -> set[str]:
     else:
         held = [*roles.get_roles(user), *roles.get_post_roles(user)]
     names = set(chain(_FOR_EVERY_ROLE, *(_EVERYDAY.get(role, ()) for role in held)))
-    if user.is_superuser:  # Their sidebar is full, and the tracker lists the same documents.
-        names.remove(_EDITORS_STRATEGIES)
     return {reverse(name) for name in names}
 
 
@@ -118,10 +126,21 @@ def _exclude_urls(request: HttpRequest, items: list[MenuItem], urls: set[str]) -
 
 def _list_usable_entries(request: HttpRequest, submenu: SubmenuMenuItem) -> list[MenuItem]:
     entries: list[MenuItem] = sorted(submenu.menu.menu_items_for_request(request), key=attrgetter("order"))
-    if roles.get_current_posts(request.user).isdisjoint(INFORMATION_POSTS):
-        refused = {reverse(name) for name in STATUTORY_OFFICER_ENTRIES}
-        return [entry for entry in entries if entry.url not in refused]
-    return entries
+    hidden_urls = {reverse(name) for name in _list_hidden_entries(request.user)}
+    return [entry for entry in entries if entry.url not in hidden_urls]
+
+
+def _list_hidden_entries(user: Any) -> tuple[str, ...]:
+    if not roles.get_current_posts(user).isdisjoint(INFORMATION_POSTS):
+        return ()
+    if _OVERSEEING_ROLES.intersection(roles.get_roles(user)):
+        return STATUTORY_OFFICER_ENTRIES
+    return (*STATUTORY_OFFICER_ENTRIES, *_list_empty_registers())
+
+
+@cache_until_changed
+def _list_empty_registers() -> tuple[str, ...]:
+    return tuple(name for name, model in RARE_REGISTERS.items() if not model.objects.exists())
 
 
 def _copy_with_order(entry: MenuItem, order: int) -> MenuItem:

@@ -1,5 +1,6 @@
 """Each role's guide and its commonest jobs."""
 
+from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import date
 from itertools import chain, zip_longest
@@ -11,6 +12,7 @@ from django.utils import timezone
 
 from governance.bodies import access
 from governance.models import Appointment, Post
+from governance.scrutiny.call_in import selectors as call_ins
 from signpost.caching.lookups import cache_until_changed
 
 MAX_SHORTCUTS = 5
@@ -24,6 +26,8 @@ class Shortcut:
     args: tuple[str, ...] = ()
     # The post that the job needs, as well as the role.
     post: Post | None = None
+    # Whether the council has a use for the job on a given day.
+    is_in_use: Callable[[date], bool] = lambda today: True
 
     @property
     def url(self) -> str:
@@ -66,7 +70,7 @@ SHORTCUTS = {
     ),
     "Scrutiny officer": (
         Shortcut("Manage scrutiny", "scrutiny_admin:index"),
-        Shortcut("View call-ins", "call_ins_register:index"),
+        Shortcut("View call-ins", "call_ins_register:index", is_in_use=call_ins.is_in_use),
         _MEETINGS,
     ),
     "Governance officer": (
@@ -143,9 +147,10 @@ def get_shortcuts(user: Any) -> list[Shortcut]:
     """Return the user's commonest jobs, taking one from each of their roles in turn."""
     posts = get_current_posts(user)
     by_role = [SHORTCUTS[role] for role in get_roles(user)]
+    today = timezone.localdate()
     by_label: dict[str, Shortcut] = {}
     for shortcut in chain.from_iterable(zip_longest(*by_role)):
-        if shortcut and (shortcut.post is None or shortcut.post in posts):
+        if shortcut and (shortcut.post in (None, *posts)) and shortcut.is_in_use(today):
             by_label.setdefault(shortcut.label, shortcut)
     return list(by_label.values())[:MAX_SHORTCUTS]
 

@@ -173,7 +173,7 @@ PAGES = (
         "Forward plan",
         "The decisions that the boards expect to make, and when.",
         ("upcoming decisions",),
-        partial(has_content, "bodies"),
+        partial(has_content, "forward-plan"),
     ),
     BuiltInPage(
         "governance:scrutiny",

@@ -19,7 +19,6 @@ from governance.documents.admin import (
     views,
 )
 from governance.documents.admin.page_button import edition_button
-from governance.documents.admin.registers import ReviewRegisterViewSet
 from governance.documents.public import history as public_history
 from governance.documents.public import versions
 from governance.documents.public import views as public_views
@@ -40,8 +39,6 @@ hooks.register("before_edit_page", page_editor.subscribe_editor)
 hooks.register("after_edit_page", views.continue_to_submit)
 hooks.register("register_page_header_buttons", edition_button)
 
-site.add_register(ReviewRegisterViewSet())
-site.governance_menu.add("Review dates", "reviews_register:index", icon="date", order=60)
 site.add_buttons(actions.ACTIONS, order=130)
 features.add_tasks(OfficerTasks(home_tasks.get_tasks))
 features.add_tasks(progress.get_returned_tasks)
@@ -71,7 +68,7 @@ _DRAFT_URLS = [
     path("<int:pk>/", progress.progress, name="progress"),
 ]
 features.admin_urls.add(path("drafts/", include((_DRAFT_URLS, "drafts"))))
-_sidebar = features.MenuGroup("register_admin_menu_item", editor_list.is_editor)
+_sidebar = features.MenuGroup("register_admin_menu_item", editor_list.is_in_menu)
 _sidebar.add("Strategies", "drafts:index", icon="doc-full", order=145)
 
 site.public_urls.add(

@@ -147,8 +147,8 @@ class GovernedPage(Page):
 
     base_form_class = PageForm
     content_panels = [EditionPanel(), *Page.content_panels, CommentPanel()]
-    # No "Show in menus": the public reads the approved version, not this page.
-    promote_panels = ["slug", "seo_title", "search_description"]
+    # No address or search settings: the public reads the approved version, not this page.
+    promote_panels: list[Any] = []
     # No scheduling or privacy settings: decisions determine when the text is public, and to whom.
     settings_panels: list[Any] = []
 

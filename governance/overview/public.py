@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from governance.core.ledger import visibility
 from governance.documents.approval_status import BEGUN
+from governance.meetings.forward_plan import selectors as forward_plan
 from governance.models import Body, Decision, Edition, Indicator, Meeting, PlanYear
 from governance.models.decisions.decision import taken_in_private
 from governance.scrutiny.selectors import list_actions
@@ -30,6 +31,8 @@ def _check(section: str, today: date) -> bool:
             return decisions.published().exclude(taken_in_private()).exists() or decisions.open_in_part().exists()
         case "documents":
             return adopted.exists() or visibility.public_documents().exists()
+        case "forward-plan":
+            return forward_plan.is_in_use(today)
         case "indicators":
             return Indicator.objects.public().filter(readings__isnull=False).exists()
         case "meetings":

@@ -12,7 +12,7 @@ def registers(request: HttpRequest) -> HttpResponse:
     """List the registers by section, with the number of entries in each."""
     sections: dict[str, list[tuple[RegisterViewSet, str, int]]] = {}
     for register in site.get_registers():
-        if register.section:
+        if register.section and register.is_in_use():
             count = register.get_queryset(request).count()
             sections.setdefault(register.section, []).append((register, register.get_url("index"), count))
     return render_admin(request, "governance/admin/overview/registers.html", "Registers", sections=sections)

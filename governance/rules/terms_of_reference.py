@@ -8,6 +8,7 @@ from datetime import date
 
 from django.utils.formats import date_format
 
+from django.db.models import QuerySet
 from governance.models import Body, LegalKind, Terms
 from signpost.errors import ErrorDetail
 
@@ -49,9 +50,16 @@ BY_KIND: dict[LegalKind, Powers] = {
     LegalKind.ORGANISATION: Powers(),
     LegalKind.WORKSHOP: Powers(decides=False, votes=False),
 }
+# The kinds that have a forward plan, and whose decisions can be called in.
+EXECUTIVE_KINDS = tuple(kind for kind, powers in BY_KIND.items() if powers.call_in)
 
 # A body with no recorded terms has the same requirements as a partnership.
 UNKNOWN = Powers()
+
+
+def get_executive_terms(today: date) -> QuerySet[Terms]:
+    """Return the current and future terms of the bodies that take executive decisions."""
+    return Terms.objects.filter(legal_kind__in=EXECUTIVE_KINDS).exclude(valid_to__lt=today)
 
 
 def in_force(body: Body, on: date) -> Terms | None:

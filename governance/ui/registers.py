@@ -33,6 +33,10 @@ class RegisterViewSet(LedgerViewSet):
     def list_export(self) -> list[str]:
         return list(self.export_headings)
 
+    def is_in_use(self) -> bool:
+        """Return false to leave it off the Registers page, because this council has no use for it."""
+        return True
+
     def get_export_filename(self) -> str:
         slug = self.url_prefix.rpartition("/")[2]
         return f"{slug}-{timezone.localdate()}"

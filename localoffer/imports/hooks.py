@@ -9,7 +9,5 @@ from localoffer.ui.home_tasks import SharedTasks
 from signpost import features
 
 site.local_offer_menu.add_viewset(ImportViewSet("imports"), order=70)
-site.import_settings_menu.add_viewset(SourceViewSet(), order=10)
-site.import_settings_menu.add_viewset(TermMappingViewSet("words"), order=20)
-site.import_settings_menu.add_viewset(CheckTimesViewSet(), order=30)
+features.add_viewsets(SourceViewSet(), TermMappingViewSet("words"), CheckTimesViewSet())
 features.add_tasks(SharedTasks(home_tasks.find_tasks), order=90)

@@ -17,7 +17,7 @@ from signpost import features
 site.local_offer_menu.add_viewset(ServiceViewSet(), order=20)
 site.directory_data_menu.add_viewset(OrganizationViewSet(), order=10)
 site.directory_data_menu.add_viewset(LocationViewSet(), order=20)
-site.directory_data_menu.add_viewset(ServiceAtLocationViewSet(), order=30)
+features.add_viewsets(ServiceAtLocationViewSet())
 features.add_viewsets(
     choosers.OrganizationChooserViewSet("choose_organisation"),
     choosers.LocationChooserViewSet("choose_place"),

@@ -21,8 +21,6 @@ site.statutory_duties_menu.show_as("Statutory duties", icon="doc-full", order=11
 site.directory_settings_menu.show_as(
     "Directory settings", icon="folder-open-inverse", order=1002, parent_hook=_SETTINGS
 )
-site.import_settings_menu.show_as("Import settings", icon="folder-open-inverse", order=1004, parent_hook=_SETTINGS)
-site.data_sharing_menu.show_as("Data sharing", icon="folder-open-inverse", order=1005, parent_hook=_SETTINGS)
 
 hooks.register("construct_homepage_panels", dashboard.add_work_panel)
 features.add_tasks(

@@ -8,11 +8,9 @@ public_urls = UrlGroup("register_local_offer_public_urls")
 
 _is_editor = has_permission("localoffer.change_service")
 
-# Other apps add "Alert banners" and "Crisis contacts" through this hook.
+# Other apps add "Alert banners" through this hook.
 local_offer_menu = MenuGroup("register_local_offer_menu_item", _is_editor)
 directory_data_menu = MenuGroup("register_directory_data_menu_item", _is_editor)
 statutory_duties_menu = MenuGroup("register_statutory_duties_menu_item", _is_editor)
-# Sections of the Settings page.
+# A section of the Settings page.
 directory_settings_menu = MenuGroup("register_directory_settings_menu_item", _is_editor)
-import_settings_menu = MenuGroup("register_import_settings_menu_item", _is_editor)
-data_sharing_menu = MenuGroup("register_data_sharing_menu_item", _is_editor)

@@ -19,7 +19,7 @@ from wagtail.admin.widgets.button import HeaderButton
 from localoffer.lib import safe_http
 from localoffer.models import MessageState, Webhook, WebhookMessage
 from localoffer.ui.home_tasks import build_task, cache_tasks, describe_count
-from localoffer.ui.views import WorkListViewSet
+from localoffer.ui.views import WorkListViewSet, can_open
 from localoffer.webhooks.delivery import send_test_message
 from signpost.home.tasks import Group, TaskRow
 from signpost.screens.action_view import ActionView, Crumb
@@ -90,10 +90,21 @@ class SendTestView(ActionView):
             messages.error(self.request, f"The test message was not delivered. {sent.answered}.")
 
 
+class WebhookIndexView(generic.IndexView):
+    @cached_property
+    def header_buttons(self) -> list[Any]:
+        buttons = list(super().header_buttons)
+        url = reverse("webhook_messages:index")
+        if can_open(self.request, url):
+            buttons.append(HeaderButton("View messages", url, icon_name="history"))
+        return buttons
+
+
 class WebhookViewSet(StaffModelViewSet):
     model = Webhook
     icon = "link-external"
     menu_label = "Webhooks"
+    index_view_class = WebhookIndexView
     add_view_class = WebhookCreateView
     edit_view_class = WebhookEditView
     copy_view_enabled = False

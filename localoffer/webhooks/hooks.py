@@ -8,8 +8,8 @@ from localoffer.webhooks import admin, views
 from signpost import features
 from signpost.admin_menu import has_permission
 
-site.data_sharing_menu.add_viewset(admin.WebhookViewSet("webhooks"), order=10)
-site.data_sharing_menu.add_viewset(admin.WebhookMessageViewSet("webhook_messages"), order=20)
+site.directory_settings_menu.add_viewset(admin.WebhookViewSet("webhooks"), order=80)
+features.add_viewsets(admin.WebhookMessageViewSet("webhook_messages"))
 features.add_tasks(SharedTasks(admin.find_tasks, shown_if=has_permission("localoffer.change_webhook")), order=160)
 
 

@@ -160,8 +160,8 @@ class CrisisContactViewSet(StaffModelViewSet):
     url_prefix = "crisis-contacts"
     icon = "warning"
     menu_label = "Crisis contacts"
-    menu_order = 260
-    menu_hook = "register_local_offer_menu_item"
+    menu_order = 1
+    add_to_settings_menu = True
     index_view_class = CrisisContactIndexView
     add_view_class = CrisisContactCreateView
     edit_view_class = CrisisContactEditView

@@ -7,13 +7,12 @@ from django.utils.text import slugify
 
 from governance.bodies.admin.model_admin import RegisterForm
 from governance.models import COUNCIL_WIDE, Body, Document, Edition, LegalKind, Membership, Post, Seat, Terms
-from governance.rules.terms_of_reference import BY_KIND
+from governance.rules.terms_of_reference import EXECUTIVE_KINDS
 from governance.ui.base_forms import BaseActionForm, PrefilledForm
 from governance.ui.fields import ClockInput, DayInput, selectable_people
 
 # admin.css hides fields with this attribute unless the selected type of body is subject to call-in.
 CALL_IN_ATTRS = {"data-call-in-field": True}
-CALL_IN_KINDS = tuple(kind for kind, powers in BY_KIND.items() if powers.call_in)
 _QUORUM_RULE_FIELDS = ("at_least", *(f"seat_{seat.value}" for seat in Seat))
 
 
@@ -22,7 +21,7 @@ class LegalKindSelect(forms.Select):
 
     def create_option(self, name: str, value: Any, *args: Any, **kwargs: Any) -> dict[str, Any]:
         option = super().create_option(name, value, *args, **kwargs)
-        option["attrs"]["data-has-call-in"] = value in CALL_IN_KINDS
+        option["attrs"]["data-has-call-in"] = value in EXECUTIVE_KINDS
         return option
 
 
@@ -104,7 +103,7 @@ class TermsForm(forms.Form):
         for seat in Seat:
             label = f"Quorum must include: {seat.label}"
             self.fields[f"seat_{seat.value}"] = forms.IntegerField(required=False, min_value=1, label=label)
-        if self.is_bound and self["legal_kind"].data not in CALL_IN_KINDS:
+        if self.is_bound and self["legal_kind"].data not in EXECUTIVE_KINDS:
             self._ignore_call_in_fields()
         if before:
             self.initial = {**_terms_initial(before), **self.initial}

@@ -18,6 +18,11 @@ from governance.ui.base import render_admin
 from signpost.caching.lookups import cache_until_changed
 
 
+def is_in_menu(user: Any) -> bool:
+    """A superuser has the tracker, which lists the same documents."""
+    return not user.is_superuser and is_editor(user)
+
+
 def is_editor(user: Any) -> bool:
     return _is_editor(user.pk)
 

@@ -1,12 +1,14 @@
 """Query the published forward plan of executive decisions (SI 2012/2089, regulations 9 to 11)."""
 
 from dataclasses import dataclass
+from datetime import date
 
 from django.db.models import F, Q
 from django.utils import timezone
 
 from governance.core.ledger.serializers import subject_of
 from governance.models import CLOSED, AgendaItem, Decision, LedgerEntry, PlannedDecision
+from governance.rules.terms_of_reference import get_executive_terms
 from governance.states import MeetingState, SubmissionState
 
 _State = PlannedDecision.State
@@ -21,6 +23,11 @@ class ForwardPlan:
     withdrawn: tuple[PlannedDecision, ...]
     # Drafts on a published agenda that have no entry under `to_come`.
     on_agendas: tuple[AgendaItem, ...] = ()
+
+
+def is_in_use(today: date) -> bool:
+    """Return whether any body can use the forward plan, or has done."""
+    return get_executive_terms(today).exists() or PlannedDecision.objects.exists()
 
 
 def get_forward_plan() -> ForwardPlan:

@@ -1,9 +1,19 @@
 """Find the call-ins that are unresolved, and those that a meeting heard."""
 
+from datetime import date
+
 from django.db.models import QuerySet
 
 from governance.models import CLOSED, CallIn, Decision, Meeting
 from governance.rules.effective_dates import UNANSWERED
+from governance.rules.terms_of_reference import get_executive_terms
+from signpost.caching.lookups import cache_until_changed
+
+
+@cache_until_changed
+def is_in_use(today: date) -> bool:
+    """Return whether any body's decisions can be called in, or one has been."""
+    return get_executive_terms(today).filter(call_in_days__gt=0).exists() or CallIn.objects.exists()
 
 
 def get_open_call_ins() -> QuerySet[CallIn]:

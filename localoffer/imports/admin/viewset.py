@@ -12,6 +12,7 @@ from localoffer.imports.admin.confirm import ApplyView, AskAgainView, DiscardVie
 from localoffer.imports.admin.preview import PlanView
 from localoffer.imports.admin.upload import ColumnsView, EditedSpreadsheetView, NewImportView, SchoolImportView
 from localoffer.models import ImportPlan
+from localoffer.imports.admin.queues import INDEX_TITLE, TIMES
 from localoffer.ui.views import WorkListViewSet, WorkTitleColumn, can_open
 
 
@@ -26,7 +27,10 @@ class ImportIndexView(generic.IndexView):
             HeaderButton("Sources", reverse("source:index"), icon_name="link"),
             HeaderButton("Import mappings", reverse("words:index"), icon_name="tag"),
         ]
-        return [button for button in buttons if can_open(self.request, button.url)]
+        buttons = [button for button in buttons if can_open(self.request, button.url)]
+        if self.request.user.has_perm(TIMES.permission):
+            buttons.append(HeaderButton(INDEX_TITLE, reverse("check_times:index"), icon_name="time"))
+        return buttons
 
 
 class ImportViewSet(WorkListViewSet):

@@ -1,6 +1,8 @@
 """Admin screens for venues, and for the listings at each."""
 
-from django.db.models import QuerySet
+from typing import Any
+
+from django.urls import URLPattern, reverse
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, ObjectList
 from wagtail.admin.ui.tables import BooleanColumn
 from wagtail.admin.views import generic
@@ -12,6 +14,7 @@ from localoffer.models import Location, ServiceAtLocation
 from localoffer.privacy.admin import PrivacyWarningMixin
 from localoffer.ui.usage import DeleteView, UsageEditView, UsageView
 from localoffer.ui.views import ListViewSet
+from signpost.screens.action_view import build_breadcrumbs
 
 
 class LocationCreateView(PrivacyWarningMixin, generic.CreateView):
@@ -47,19 +50,26 @@ class LocationViewSet(RecordHistoryMixin, ListViewSet):
     )
 
 
-class ServiceAtLocationIndexView(generic.IndexView):
-    def get_base_queryset(self) -> QuerySet[ServiceAtLocation]:
-        return super().get_base_queryset().filter(service__merged_into=None)
+class ServiceAtLocationEditView(generic.EditView):
+    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
+        listing = (str(self.object.service), self.get_success_url())
+        return build_breadcrumbs(f"Only at {self.object.location}", ("Listings", reverse("service:index")), listing)
+
+    def get_success_url(self) -> str:
+        return reverse("service:edit", args=[self.object.service_id])
 
 
 class ServiceAtLocationViewSet(RecordHistoryMixin, ListViewSet):
-    index_view_class = ServiceAtLocationIndexView
+    """A listing's details at one of its venues. The listing's own form adds and removes venues, and links here."""
+
     model = ServiceAtLocation
     icon = "site"
-    menu_label = "Listings by venue"
-    list_display = ["service", "location"]
-    list_select_related = ["service", "location"]
-    search_fields = ["service__name", "location__name", "location__postal_code"]
-    edit_handler = ObjectList(
-        [FieldPanel("service"), FieldPanel("location"), FieldPanel("description"), *PARTS],
-    )
+    edit_view_class = ServiceAtLocationEditView
+    edit_handler = ObjectList([FieldPanel("description"), *PARTS])
+
+    def get_common_view_kwargs(self, **kwargs: Any) -> dict[str, Any]:
+        disabled_urls = dict.fromkeys(f"{action}_url_name" for action in ("index", "add", "delete", "usage"))
+        return super().get_common_view_kwargs(**kwargs) | disabled_urls
+
+    def get_urlpatterns(self) -> list[URLPattern]:
+        return [pattern for pattern in super().get_urlpatterns() if pattern.name in ("edit", "history")]

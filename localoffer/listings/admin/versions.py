@@ -37,10 +37,10 @@ class RecordHistoryView(BaseObjectMixin, BaseAdminView, TemplateView):
         return str(self.object)
 
     def get_crumbs(self) -> list[Crumb]:
-        return [
-            (capfirst(self.model._meta.verbose_name_plural), reverse(self.index_url_name)),
-            (str(self.object), reverse(self.edit_url_name, args=(self.object.pk,))),
-        ]
+        record = (str(self.object), reverse(self.edit_url_name, args=(self.object.pk,)))
+        if not self.index_url_name:
+            return [record]
+        return [(capfirst(self.model._meta.verbose_name_plural), reverse(self.index_url_name)), record]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         histories = [(self.model, self.object.history.all())]

@@ -2,6 +2,9 @@
 
 from django.db.models import QuerySet
 from django.http import HttpRequest
+from django.utils import timezone
+
+from governance.meetings.forward_plan import selectors
 
 from governance.models import Person, PlannedDecision
 from governance.ui.registers import RegisterViewSet, get_body_buttons
@@ -27,6 +30,9 @@ class ForwardPlanRegisterViewSet(RegisterViewSet):
         "state": "Status",
     }
     list_filter = ["body", "state", "is_key"]
+
+    def is_in_use(self) -> bool:
+        return selectors.is_in_use(timezone.localdate())
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[PlannedDecision]:
         return PlannedDecision.objects.select_related("body", "decision__body")

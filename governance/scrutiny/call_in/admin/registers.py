@@ -2,6 +2,9 @@
 
 from django.db.models import QuerySet
 from django.http import HttpRequest
+from django.utils import timezone
+
+from governance.scrutiny.call_in import selectors
 
 from governance.models import CallIn
 from governance.ui.registers import RegisterViewSet
@@ -24,6 +27,9 @@ class CallInRegisterViewSet(RegisterViewSet):
         "answer": "Outcome",
     }
     list_filter = ["decision__body", "state"]
+
+    def is_in_use(self) -> bool:
+        return selectors.is_in_use(timezone.localdate())
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[CallIn]:
         return CallIn.objects.select_related("decision__body", "heard_at__body").order_by("-received_at")

@@ -102,17 +102,9 @@ class _QuestionView(QuestionView):
         self.report_saved(f"Saved “{listing}”: {times}. {visibility.label}", key=sessions[0].pk, edit_url=edit_url)
 
 
-class _EditorMenuItem(MenuItem):
-    def is_shown(self, request: HttpRequest) -> bool:
-        return request.user.has_perm(TIMES.permission)
-
-
 class CheckTimesViewSet(ViewSet):
     name = "check_times"
     url_prefix = "check-times"
-    menu_label = INDEX_TITLE
-    icon = "time"
-    menu_item_class = _EditorMenuItem
 
     def get_urlpatterns(self) -> list[URLPattern]:
         for_editors = permission_required(TIMES.permission)

@@ -5,7 +5,7 @@ from wagtail.admin.panels import FieldPanel, FieldRowPanel, HelpPanel, InlinePan
 from localoffer.imports.admin.check_access.panels import AccessLinksPanel
 from localoffer.listing_fields import FIELDS, Section
 from localoffer.listings.admin.form.listing import ListingForm
-from localoffer.listings.admin.form.panels import FoldedPanel, FormPanel, OwnPricesPanel, WhatsOnPanel, show_if_any
+from localoffer.listings.admin.form.panels import FoldedPanel, FormPanel, OwnPricesPanel, VenueDetailsPanel, WhatsOnPanel, show_if_any
 from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
 from localoffer.models import Kind, Tier
 from localoffer.privacy.admin import ProvenancePanel
@@ -61,13 +61,7 @@ PHONES = [
 ]
 _VENUES = [
     FieldPanel("location", heading="Venue"),
-    _fold(
-        "Only at this venue",
-        FieldPanel("description"),
-        HelpPanel(
-            "For sessions or prices at just this venue, save, then open “Listings by venue” in the Local Offer menu."
-        ),
-    ),
+    _fold("Only at this venue", FieldPanel("description"), VenueDetailsPanel()),
 ]
 
 _SESSION_ROWS = SessionsPanel(

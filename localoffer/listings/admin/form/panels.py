@@ -75,6 +75,17 @@ class OwnPricesPanel(Panel):
             return {"sessions": sessions}
 
 
+class VenueDetailsPanel(Panel):
+    """Link from a listing's venue to the details that apply only there, once it is saved."""
+
+    class BoundPanel(Panel.BoundPanel):
+        template_name = "localoffer/admin/listings/venue_details.html"
+        instance: ServiceAtLocation
+
+        def get_context_data(self, parent_context: Any = None) -> dict[str, Any]:
+            return {"place": None if self.instance._state.adding else self.instance}
+
+
 class WhatsOnPanel(Panel):
     """Say whether the saved listing is in What's on. For a new one, warn if its type would keep it out."""
 
