@@ -158,7 +158,8 @@ def test_usage(sign_in: SignIn, save: Save) -> None:
 
 def test_check_times(sign_in: SignIn, save: Save) -> None:
     editor = sign_in("editor")
-    menu(editor, "Settings > Import settings > Check times and access")
+    menu(editor, "Local Offer > Imports")
+    select(editor, "Check times and access")
     select(editor, "Check times")
     expect(heading(editor, "Puppet makers")).to_be_visible()
     save("check-times.png", crop(editor.locator(".check-times")))
@@ -166,7 +167,8 @@ def test_check_times(sign_in: SignIn, save: Save) -> None:
 
 def test_check_access(sign_in: SignIn, save: Save) -> None:
     editor = sign_in("editor")
-    menu(editor, "Settings > Import settings > Check times and access")
+    menu(editor, "Local Offer > Imports")
+    select(editor, "Check times and access")
     select(editor, "Check access and booking")
     while not heading(editor, "Cogwheel Transport Museum").count():
         select(editor, "Skip")
@@ -194,7 +196,7 @@ def test_tracker(sign_in: SignIn, save: Save) -> None:
     lead = sign_in("lead")
     menu(lead, "Governance > Strategies and plans")
     expect(lead.get_by_role("columnheader", name="Days late")).to_be_visible()
-    save("tracker.png", crop(lead.locator(".tracker-header"), lead.locator(".tracker-table")))
+    save("tracker.png", crop(lead.locator(".screen-header"), lead.locator(".tracker-table")))
 
 
 def test_moderators(sign_in: SignIn, save: Save) -> None:

@@ -23,9 +23,10 @@ VIEWS = [
     ("wagtailadmin_reports:workflow_results", []),
     ("wagtailadmin_reports:workflow_tasks", []),
     ("wagtailadmin_reports:workflow_tasks_results", []),
-    # They link to screens that the user cannot open.
+    # Guides has the review dates.
     ("wagtailadmin_reports:aging_pages", []),
     ("wagtailadmin_reports:aging_pages_results", []),
+    # They link to screens that the user cannot open.
     ("wagtailredirects:index", []),
     ("wagtailredirects:index_results", []),
     # They have no setting for their form.
@@ -53,6 +54,8 @@ TEMPLATES = {
     "wagtailadmin/admin_base.html",
     "wagtailadmin/base.html",
     "wagtailadmin/home.html",
+    # Yes or No, where Wagtail has an icon named True or False.
+    "wagtailadmin/tables/boolean_cell.html",
     # Emails.
     "wagtailadmin/notifications/task_state_submitted.txt",
     "wagtailadmin/notifications/updated_comments.txt",

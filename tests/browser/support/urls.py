@@ -131,7 +131,6 @@ ADMIN = [
     "/admin/redirects/add/",
     "/admin/reports/missing-pages/",
     "/admin/reports/site-history/",
-    "/admin/reports/workflow/",
     "/admin/reports/locked/",
     "/admin/collections/",
     "/account/2fa/",

@@ -186,12 +186,12 @@ def test_no_page_of_an_editor_leads_to_the_governance_section(demonstration, url
         assert named not in text
 
 
-def test_lead_officer_can_view_workflow_reports(demonstration):
+def test_the_workflow_reports_lead_to_the_tracker(demonstration):
     client = signed_in("lead")
 
     for url in ("/admin/reports/workflow/", "/admin/reports/workflow_tasks/", "/admin/reports/workflow/results/"):
-        assert client.get(url).status_code == 200
-    assert "/admin/reports/workflow/" in client.get("/admin/reports/").content.decode()
+        assert client.get(url).url == reverse("governance_admin:editions")
+    assert "/admin/reports/workflow/" not in client.get("/admin/reports/").content.decode()
 
 
 def signed_in(name: str) -> Client:

@@ -6,7 +6,7 @@ from django.urls import reverse
 from wagtail.admin.menu import SubmenuMenuItem, admin_menu
 
 from cms.accounts.groups import ROLES
-from cms.admin.role_menus import STATUTORY_OFFICER_ENTRIES
+from cms.admin.role_menus import RARE_REGISTERS, STATUTORY_OFFICER_ENTRIES
 from governance.models import Post
 from tests.cms.admin.support import read_links, read_sidebar, sign_in
 from tests.factories import governance as making
@@ -75,10 +75,10 @@ def test_every_entry_is_in_the_sidebar_or_on_an_index_page(role):
     client = sign_in(role)
     request = client.get("/admin/more/").wsgi_request
     registered = list_registered_urls(request, admin_menu.registered_menu_items)
-    need_a_post = {reverse(name) for name in STATUTORY_OFFICER_ENTRIES}
+    conditional = {reverse(name) for name in (*STATUTORY_OFFICER_ENTRIES, *RARE_REGISTERS)}
 
     assert registered
-    assert registered - need_a_post <= set(read_links(client).values())
+    assert registered - conditional <= set(read_links(client).values())
 
 
 @pytest.mark.parametrize("role", EVERY_ROLE)
@@ -124,13 +124,13 @@ def test_an_editor_finds_imports_in_the_sidebar_and_rare_screens_under_more_or_s
     assert {"Local Offer > Imports", "Local Offer > Listing reviews"} <= links.keys()
     assert list_under(links, "More > Pages and media") == ["Images", "Documents"]
     assert "More > Statutory duties > Annual reports" in links
-    assert list_under(links, "Settings > Import settings") == ["Sources", "Import mappings", "Check times and access"]
+    assert list_under(links, "Settings > General")[0] == "Crisis contacts"
     assert list_under(links, "Settings > Search") == [
         "Synonyms",
         "Test queries",
         "Promoted results",
     ]
-    assert list_under(links, "Settings > Data sharing") == []
+    assert "Settings > Directory settings > Webhooks" not in links
     assert len(list_under(links, "Settings > Directory settings")) == 7
     assert len(list_under(links, "Settings > Local Offer settings")) == 5
     assert "Settings > Local Offer settings > Import old website" in links

@@ -81,8 +81,8 @@ def test_an_edition_known_only_by_its_year_comes_due(in_force, send_board):
     assert not any(review.is_due or review.is_past_its_end for review in review_dates.register(date(2023, 9, 1)))
     assert [review.edition for review in review_dates.register(date(2023, 11, 1)) if review.is_due] == [jsna]
     assert jsna.standing == "In force, its review was due by 31 December 2023."
-    register = officers.signed_in(send_board.lead, role="Lead officer").get(reverse("reviews_register:index"))
-    assert list(register.context["object_list"]) == [jsna, in_force]
+    tracker = officers.signed_in(send_board.lead, role="Lead officer").get(reverse("governance_admin:editions"))
+    assert [row.review.edition for row in tracker.context["rows"]] == [jsna, in_force]
     assert reviews.begin_due_reviews(by=NIGHTLY) == [jsna]
 
 

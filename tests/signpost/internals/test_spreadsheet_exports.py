@@ -16,7 +16,6 @@ from localoffer.models import Service
 EXPORTS = [
     "/admin/reports/site-history/",
     "/admin/reports/locked/",
-    "/admin/reports/aging-pages/",
     "/admin/redirects/",
     "/admin/service/",
 ]

@@ -408,6 +408,15 @@ def test_editor_adds_a_schedule_for_one_venue(editor: Client, sunbeams: Service)
 
     assert response.status_code == 302, response.context["form"].errors
     assert place.schedules.get().byday == "SU"
+    assert response.url == reverse("service:edit", args=[sunbeams.pk])
+
+
+def test_a_listing_links_to_the_details_at_each_venue(editor: Client, sunbeams: Service) -> None:
+    place = sunbeams.places.get()
+    form = editor.get(reverse("service:edit", args=[sunbeams.pk]))
+
+    assert reverse("serviceatlocation:edit", args=[place.pk]) in form.text
+    assert editor.get(reverse("serviceatlocation:history", args=[place.pk])).status_code == 200
 
 
 def test_unreadable_schedule_days_are_rejected(editor: Client, sunbeams: Service) -> None:
@@ -472,7 +481,7 @@ def test_changing_postcode_clears_stale_coordinates(
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "name", ["organization", "location", "term", "source", "schoolterm", "bankholiday", "service", "serviceatlocation"]
+    "name", ["organization", "location", "term", "source", "schoolterm", "bankholiday", "service"]
 )
 def test_every_list_and_empty_form_opens(editor: Client, sunbeams: Service, name: str) -> None:
     assert editor.get(reverse(f"{name}:index")).status_code == 200
@@ -586,4 +595,4 @@ def test_form_says_where_to_enter_a_sen_report_and_venue_sessions(admin_client):
     content = admin_client.get("/admin/service/new/").content.decode()
 
     assert SEN_REPORT_QUESTION in content
-    assert content.index("Only at this venue") < content.index("“Listings by venue”") < content.index("Add venue")
+    assert content.index("Only at this venue") < content.index("save the listing first") < content.index("Add venue")
