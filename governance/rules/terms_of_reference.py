@@ -6,9 +6,9 @@ Powers are defined in one table so that no other module has to check the type of
 from dataclasses import dataclass
 from datetime import date
 
+from django.db.models import QuerySet
 from django.utils.formats import date_format
 
-from django.db.models import QuerySet
 from governance.models import Body, LegalKind, Terms
 from signpost.errors import ErrorDetail
 

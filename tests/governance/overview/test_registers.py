@@ -17,6 +17,7 @@ from governance.models import Document
 from governance.states import EditionState
 from governance.ui import site
 from tests import accounts
+from tests.factories import governance as making
 from tests.governance.support import approval_rounds, officers
 from tests.governance.support.registers import module_data, register_url
 
@@ -28,6 +29,7 @@ pytestmark = pytest.mark.django_db
 @pytest.mark.slow
 @pytest.mark.parametrize("register", site.get_registers(), ids=lambda register: register.name)
 def test_every_register_lists_filters_and_exports(cast, decision, register):
+    making.cabinet()
     auditor = accounts.signed_in("Auditor")
     url = register.get_url("index")
     headings = list(register.export_headings.values())
@@ -55,7 +57,7 @@ def test_excel_export_strips_control_characters(cast):
     assert "School meals" in [cell.value for cell in sheet.active["A"]]
 
 
-def test_review_register_shows_status_in_due_order(cast):
+def test_the_tracker_shows_review_dates_in_due_order(cast):
     for name, review_by in (("evaluation", date(2030, 1, 1)), ("plan", None), ("strategy", date(2020, 1, 1))):
         document = editions.create_document(
             title=name, slug=name, kind=Document.Kind.STRATEGY, overseen_by=cast.board, by=approval_rounds.BY
@@ -72,9 +74,9 @@ def test_review_register_shows_status_in_due_order(cast):
         edition.review_by = review_by
         chain.save_with_entry(edition, action="edition.review_set", by=approval_rounds.BY)
 
-    read = officers.text(accounts.signed_in("Auditor").get(register_url("reviews")))
+    read = officers.text(accounts.signed_in("Auditor").get(reverse("governance_admin:editions")))
 
-    assert "In force, its end date passed in 2022, its review was due on 1 January 2020." in read
+    assert "1 Jan 2020 Overdue Past its end date" in read
     titles = [f"The {name} of 2019" for name in ("strategy", "plan", "evaluation")]
     assert sorted(titles, key=read.index) == titles
 

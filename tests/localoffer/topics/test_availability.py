@@ -52,13 +52,12 @@ def test_an_empty_site_links_to_no_search_or_empty_section(client, settings, tmp
     linked = {href for url in urls for href in hrefs(client, url)}
 
     assert [href for href in linked if href.startswith("/local-offer/search/")] == []
-    assert not linked & {"/strategies/", "/plan/", "/decisions/", "/bodies/", "/scrutiny/"}
+    assert not linked & {"/strategies/", "/plan/", "/decisions/", "/bodies/", "/scrutiny/", "/forward-plan/"}
     assert not linked & {f"/local-offer/{name}/" for name in ("guides", "topics", "whats-on", "print", "annual-report")}
     assert linked >= {
         "/help-now/",
         "/have-your-say/you-said-we-did/",
         "/local-offer/short-breaks-statement/",
-        "/forward-plan/",
     }
     assert not page(client, "/").select("#by-topic, #q-hint, [aria-describedby=q-hint]")
 

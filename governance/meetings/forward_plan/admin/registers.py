@@ -5,7 +5,6 @@ from django.http import HttpRequest
 from django.utils import timezone
 
 from governance.meetings.forward_plan import selectors
-
 from governance.models import Person, PlannedDecision
 from governance.ui.registers import RegisterViewSet, get_body_buttons
 from signpost.screens.action_view import Crumb

@@ -4,9 +4,8 @@ from django.db.models import QuerySet
 from django.http import HttpRequest
 from django.utils import timezone
 
-from governance.scrutiny.call_in import selectors
-
 from governance.models import CallIn
+from governance.scrutiny.call_in import selectors
 from governance.ui.registers import RegisterViewSet
 
 

@@ -1,11 +1,18 @@
 """The listing form: the essentials first, and the rest folded."""
 
-from wagtail.admin.panels import FieldPanel, FieldRowPanel, HelpPanel, InlinePanel, MultiFieldPanel, ObjectList, Panel
+from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, MultiFieldPanel, ObjectList, Panel
 
 from localoffer.imports.admin.check_access.panels import AccessLinksPanel
 from localoffer.listing_fields import FIELDS, Section
 from localoffer.listings.admin.form.listing import ListingForm
-from localoffer.listings.admin.form.panels import FoldedPanel, FormPanel, OwnPricesPanel, VenueDetailsPanel, WhatsOnPanel, show_if_any
+from localoffer.listings.admin.form.panels import (
+    FoldedPanel,
+    FormPanel,
+    OwnPricesPanel,
+    VenueDetailsPanel,
+    WhatsOnPanel,
+    show_if_any,
+)
 from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
 from localoffer.models import Kind, Tier
 from localoffer.privacy.admin import ProvenancePanel

@@ -480,9 +480,7 @@ def test_changing_postcode_clears_stale_coordinates(
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "name", ["organization", "location", "term", "source", "schoolterm", "bankholiday", "service"]
-)
+@pytest.mark.parametrize("name", ["organization", "location", "term", "source", "schoolterm", "bankholiday", "service"])
 def test_every_list_and_empty_form_opens(editor: Client, sunbeams: Service, name: str) -> None:
     assert editor.get(reverse(f"{name}:index")).status_code == 200
     assert editor.get(reverse(f"{name}:add")).status_code == 200
