@@ -16,7 +16,7 @@ UNDER_WAY = (EditionState.DRAFTING, EditionState.IN_GOVERNANCE, EditionState.ADO
 
 @dataclass(frozen=True, slots=True)
 class Review:
-    """An edition's entry in the review register on a given date."""
+    """The state of an edition's review on a given date."""
 
     edition: Edition
     on: date

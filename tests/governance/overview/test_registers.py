@@ -74,7 +74,7 @@ def test_the_tracker_shows_review_dates_in_due_order(cast):
         edition.review_by = review_by
         chain.save_with_entry(edition, action="edition.review_set", by=approval_rounds.BY)
 
-    read = officers.text(accounts.signed_in("Auditor").get(reverse("governance_admin:editions")))
+    read = officers.words(accounts.signed_in("Auditor").get(reverse("governance_admin:editions")))
 
     assert "1 Jan 2020 Overdue Past its end date" in read
     titles = [f"The {name} of 2019" for name in ("strategy", "plan", "evaluation")]

@@ -96,11 +96,12 @@ def test_the_form_links_to_venues_with_their_own_details(editor):
     club = Service.objects.create(**CLUB)
     pool = ServiceAtLocation.objects.create(service=club, location=Location.objects.create(name="Pool"))
     url = reverse("serviceatlocation:edit", args=[pool.pk])
-    assert url not in editor.get(edit_url(club)).text
+    link = f'<a href="{url}">Edit the sessions, prices and contacts that are only for Pool'
+    assert link not in editor.get(edit_url(club)).text
 
     Phone.objects.create(service_at_location=pool, number="024 7600 0000")
 
-    assert url in editor.get(edit_url(club)).text
+    assert link in editor.get(edit_url(club)).text
 
 
 @pytest.mark.parametrize("link", ["/service/edit/", "/service/new/"])
