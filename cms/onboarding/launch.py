@@ -317,7 +317,7 @@ def _get_review_step(user: User) -> Step:
             "review_emails",
             label,
             "Turn on the review emails once providers can reach this site. Each gets a link to confirm their own details.",
-            reverse("wagtailsettings:edit", args=["localoffer", "reviewsettings"]),
+            reverse("reviews:overview"),
             is_done=False,
             can_open=user.has_perm("localoffer.change_reviewsettings"),
         )

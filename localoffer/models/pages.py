@@ -127,7 +127,10 @@ class GuidePage(BasePage):
     reviewed_on = models.DateField("last reviewed", null=True, blank=True)
     review_by = models.DateField("next review due", null=True, blank=True)
     looked_after_by = models.CharField(
-        "owner", max_length=200, blank=True, help_text="The team that maintains this guide."
+        "team",
+        max_length=200,
+        blank=True,
+        help_text="The team that maintains this guide. It is published, so do not enter a person’s name.",
     )
     is_about_danger = models.BooleanField(
         "about danger or abuse",

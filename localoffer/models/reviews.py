@@ -4,23 +4,23 @@ The reason for a suspension is visible only to the people responsible for safety
 
 import uuid
 from datetime import date
+from typing import Any
 
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
 from django.utils import timezone
-from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
-from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
+from wagtail.contrib.settings.models import BaseGenericSetting
 
 from localoffer.exceptions import field_error
 from localoffer.models.base import History, Tracked
 from localoffer.models.locations import AccessFact
 from localoffer.models.organisations import Organization
+from localoffer.models.pages import GuidePage
 from localoffer.models.services.choices import CheckedBy, Kind
 from localoffer.models.services.listing import Service, ServiceQuerySet
 from localoffer.models.services.parts import ServiceAtLocation
 from search.lib import dates
 from signpost.dates import format_date
-from signpost.forms.staff import StaffModelForm
 
 # A single failure may be temporary.
 FAILURES_TO_BE_BROKEN = 2
@@ -195,6 +195,76 @@ class Flag(models.Model):
         return f"{self.get_reason_display()} ({self.service})"
 
 
+class GuideOwner(models.Model):
+    """An expert who checks guides by email link. Only the post is ever public."""
+
+    name = models.CharField(max_length=200, help_text="Never shown to the public.")
+    email = models.EmailField(
+        "email address",
+        unique=True,
+        error_messages={"unique": "Another owner has this address. Give them the guides instead."},
+    )
+    post = models.CharField(
+        max_length=200, help_text="For example, “Principal Educational Psychologist”. Published when they check a guide."
+    )
+
+    class Meta:
+        ordering = ["name", "pk"]
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return self.name
+
+
+class GuideOwnership(models.Model):
+    """The owner of a guide. It is not a field of the page, where restoring a revision would bring back a former one."""
+
+    guide = models.OneToOneField(GuidePage, on_delete=models.CASCADE, related_name="ownership")
+    owner = models.ForeignKey(GuideOwner, on_delete=models.CASCADE, related_name="ownerships")
+    is_asked = models.BooleanField(default=False)  # and has yet to answer
+
+    class Meta:
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return f"Owner of guide {self.guide_id}"
+
+
+class GuideCheckQuerySet(models.QuerySet["GuideCheck"]):
+    def waiting(self) -> "GuideCheckQuerySet":
+        return self.filter(settled_on__isnull=True)
+
+
+class GuideCheck(models.Model):
+    """An owner's answer about one wording of a guide. It counts as a check once an editor accepts it."""
+
+    guide = models.ForeignKey(GuidePage, on_delete=models.CASCADE, related_name="checks")
+    owner = models.ForeignKey(GuideOwner, on_delete=models.SET_NULL, null=True, related_name="checks")
+    post = models.CharField(max_length=200)
+    digest = models.CharField(max_length=64)  # of the wording that was read
+    is_correct = models.BooleanField()
+    note = models.TextField(blank=True)
+    local_answers = models.JSONField(default=dict, blank=True)  # by question
+    answered_on = models.DateField()
+    is_accepted = models.BooleanField(default=False)
+    settled_on = models.DateField(null=True)
+    # A plain user ID, so that it survives deletion of the account.
+    settled_by = models.IntegerField(null=True)
+
+    objects = GuideCheckQuerySet.as_manager()
+
+    class Meta:
+        ordering = ["-pk"]
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return f"Checked by {self.post} on {format_date(self.answered_on)}"
+
+    @property
+    def verdict(self) -> str:
+        return "Correct" if self.is_correct else "Needs a change"
+
+
 class ReviewRequestQuerySet(models.QuerySet["ReviewRequest"]):
     def open(self) -> "ReviewRequestQuerySet":
         return self.filter(closed_on__isnull=True)
@@ -217,7 +287,7 @@ class CallReason(models.TextChoices):
 
 
 class ReviewRequest(models.Model):
-    """A request to an organisation to confirm its listings: an email, two reminders, then a call."""
+    """A request to check an organisation's listings or an owner's guides: an email, two reminders, then a call."""
 
     organization = models.ForeignKey(
         Organization,
@@ -228,6 +298,7 @@ class ReviewRequest(models.Model):
     )
     # Set instead of `organization` for a listing that has none.
     service = models.ForeignKey(Service, on_delete=models.CASCADE, null=True, related_name="own_review_requests")
+    owner = models.ForeignKey(GuideOwner, on_delete=models.CASCADE, null=True, related_name="review_requests")
     listings = models.ManyToManyField(Service, related_name="review_requests")
     address = models.EmailField("email address", blank=True)
     opened_on = models.DateField()
@@ -244,8 +315,9 @@ class ReviewRequest(models.Model):
         default_permissions = ("view", "change")
         constraints = [
             models.CheckConstraint(
-                condition=models.Q(organization__isnull=True, service__isnull=False)
-                | models.Q(organization__isnull=False, service__isnull=True),
+                condition=models.Q(organization__isnull=True, service__isnull=False, owner__isnull=True)
+                | models.Q(organization__isnull=False, service__isnull=True, owner__isnull=True)
+                | models.Q(organization__isnull=True, service__isnull=True, owner__isnull=False),
                 name="a_review_asks_one",
             ),
             models.UniqueConstraint(
@@ -254,6 +326,9 @@ class ReviewRequest(models.Model):
             models.UniqueConstraint(
                 fields=["service"], condition=models.Q(closed_on__isnull=True), name="listing_asked_once_at_a_time"
             ),
+            models.UniqueConstraint(
+                fields=["owner"], condition=models.Q(closed_on__isnull=True), name="owner_asked_once_at_a_time"
+            ),
         ]
 
     def __str__(self) -> str:
@@ -261,11 +336,18 @@ class ReviewRequest(models.Model):
 
     @property
     def name(self) -> str:
-        return str(self.organization or self.service)
+        return str(self.party)
+
+    @property
+    def party(self) -> Any:
+        """The organisation, listing or owner that is asked."""
+        return self.organization or self.service or self.owner
 
     @property
     def addresses(self) -> list[str]:
-        """Current email addresses: the organisation's, then those of its listings."""
+        """Current email addresses: the owner's, or else the organisation's and then those of its listings."""
+        if self.owner:
+            return [self.owner.email]
         own = self.organization.email if self.organization else ""
         listings = self.listings.filter(organization=self.organization_id)
         return [address for address in (own, *listings.values_list("email", flat=True)) if address]
@@ -293,9 +375,18 @@ class ReviewRequest(models.Model):
             self.running().exclude(pk__in=answered).exclude(pk__in=Service.objects.with_pending_change().values("pk"))
         )
 
+    def unanswered_guides(self) -> list[str]:
+        """Return the titles of the guides about which the owner has been asked and has not answered."""
+        asked = GuideOwnership.objects.filter(owner=self.owner_id, is_asked=True)
+        return sorted(asked.values_list("guide__draft_title", flat=True))
+
+    @property
+    def is_answered(self) -> bool:
+        return not (self.unanswered_guides() if self.owner_id else self.unanswered().exists())
+
 
 class ReviewLink(models.Model):
-    """A single-use link in a review email. The signature is not stored."""
+    """A link in a review email. A provider's works once, and an owner's until it expires. No signature is stored."""
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
     request = models.ForeignKey(ReviewRequest, on_delete=models.CASCADE, related_name="links")
@@ -323,14 +414,13 @@ SCRIPT = (
 )
 
 
-@register_setting(icon="mail")
 class ReviewSettings(BaseGenericSetting):
     """Settings for emails that ask providers to confirm their listings."""
 
     is_on = models.BooleanField(
         "email providers to confirm their listings",
         default=False,
-        help_text="When this is off, no review emails are sent and nobody is added to the call list.",
+        help_text="When this is off, no provider is emailed or added to the call list. Guides’ owners still are.",
     )
     most_a_day = models.PositiveIntegerField(
         "maximum new organisations per day",
@@ -347,20 +437,6 @@ class ReviewSettings(BaseGenericSetting):
     signed = models.CharField("email signature", max_length=100, default="The Local Offer team")
     reply_to = models.EmailField("reply-to address", blank=True)
     script = models.TextField("phone script", default=SCRIPT)
-
-    panels = [
-        FieldPanel("is_on"),
-        MultiFieldPanel(
-            [
-                FieldRowPanel([FieldPanel("most_a_day"), FieldPanel("days_between")]),
-                FieldRowPanel([FieldPanel("pauses_in_holidays"), FieldPanel("paused_until")]),
-            ],
-            "Schedule",
-        ),
-        MultiFieldPanel([FieldPanel("signed"), FieldPanel("reply_to"), FieldPanel("script")], "Wording"),
-    ]
-
-    base_form_class = StaffModelForm
 
     class Meta:
         verbose_name = "review emails"

@@ -90,5 +90,5 @@ def _describe_outlook(recipients: int, today: date) -> str:
     last_day = days.after(today, max(1, ceil(recipients / a_day)))
     outlook = f"The last will be asked on {format_date(last_day)}."
     if last_day > today + FORTNIGHT:
-        outlook += " To ask sooner, change the daily maximum or the pauses in the Review emails settings."
+        outlook += " To ask sooner, change the daily maximum or the pauses under Review emails."
     return outlook

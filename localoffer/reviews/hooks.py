@@ -1,18 +1,26 @@
-"""Register the screens for listing reviews and their rules."""
+"""Register the screens for reviews of listings and guides, and the pages that owners open."""
 
+from django.urls import path
 from wagtail import hooks
 from wagtail.log_actions import LogActionRegistry
 
-from localoffer.reviews.admin import home_tasks
-from localoffer.reviews.admin.overview import ReviewViewSet
+from localoffer.reviews.admin import REVIEWS_TITLE, home_tasks
+from localoffer.reviews.admin.overview import ReviewViewSet, can_see_reviews
 from localoffer.reviews.admin.rules import ReviewRuleViewSet
+from localoffer.reviews.guides import views as guide_views
 from localoffer.ui import site
 from localoffer.ui.home_tasks import SharedTasks
 from signpost import features
 
-site.local_offer_menu.add_viewset(ReviewViewSet("reviews"), order=60)
-site.directory_settings_menu.add_viewset(ReviewRuleViewSet("review_rules"), order=60)
+features.add_viewsets(ReviewViewSet("reviews"), ReviewRuleViewSet("review_rules"))
+site.local_offer_menu.add(REVIEWS_TITLE, "reviews:overview", icon="mail", order=60, shown_if=can_see_reviews)
 features.add_tasks(SharedTasks(home_tasks.find_tasks), order=80)
+
+# Under the providers' prefix, which web servers already keep out of their logs.
+site.public_urls.add(
+    path("confirm-listings/<str:token>/guides/", guide_views.list_guides, name="owned-guides"),
+    path("confirm-listings/<str:token>/guides/<int:pk>/", guide_views.check_guide, name="check-guide"),
+)
 
 
 @hooks.register("register_log_actions")

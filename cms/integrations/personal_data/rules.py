@@ -21,6 +21,7 @@ from localoffer.print_packs.selectors import erase_expired_addresses
 from localoffer.providers.actions.claims import erase_expired_claims, erase_former_providers
 from localoffer.providers.auth import delete_expired_links
 from localoffer.providers.photos import delete_unused_photos
+from localoffer.reviews.guides.actions import delete_former_owners
 from signpost.inputs import pending_uploads
 
 
@@ -133,7 +134,7 @@ RULES = (
         Action.DELETE,
         "localoffer.Provider.* localoffer.WebLink.* localoffer.DailyTotal.* localoffer.TermMapping.* "
         "cms.MissingPath.* cms.FormerFilename.* wagtailredirects.* wagtailembeds.* "
-        "wagtailadmin.FormState.* taggit.*",
+        "wagtailadmin.FormState.* taggit.* localoffer.GuideOwner.name localoffer.GuideOwner.email",
         "The row is of no use without the name.",
     ),
     Rule(
@@ -173,6 +174,7 @@ TIME_LIMITS: dict[str, Callable[[date], int]] = {
     "sign-in links": lambda today: delete_expired_links(),
     "decided claims": lambda today: erase_expired_claims(today=today),
     "former providers’ emails": lambda today: erase_former_providers(today=today),
+    "former owners of guides": lambda today: delete_former_owners(),
     "unapproved photos": lambda today: delete_unused_photos(),
     "old imports": lambda today: purge_old_import_data(),
     "copies of the old website": lambda today: stored_copies.delete_expired(),

@@ -57,8 +57,8 @@ def record_replies(*, link: ReviewLink, replies: Mapping[UUID, Reply], role: str
 
 
 def close_if_answered(request: ReviewRequest) -> None:
-    """Close `request` if none of its listings is unanswered."""
-    if request.closed_on is None and not request.unanswered().exists():
+    """Close `request` if nothing in it is unanswered."""
+    if request.closed_on is None and request.is_answered:
         request.closed_on = dates.today()
         request.save(update_fields=["closed_on"])
 

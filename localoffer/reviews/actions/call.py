@@ -6,7 +6,8 @@ from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import transaction
 from wagtail.log_actions import log
 
-from localoffer.models import CallReason, CheckedBy, ReviewRequest, Service, Way
+from localoffer.exceptions import ActionError
+from localoffer.models import CallReason, CheckedBy, GuideOwner, ReviewRequest, Service, Way
 from localoffer.reviews.actions.answer import close_if_answered
 from localoffer.reviews.actions.confirm import Confirmer, confirm
 from localoffer.reviews.actions.request import send
@@ -49,16 +50,17 @@ def record_bounce(*, request: ReviewRequest, by: AbstractBaseUser | None = None)
 
 
 def correct_address(*, request: ReviewRequest, address: str, by: AbstractBaseUser) -> bool:
-    """Save a new email address on the organisation or listing and restart the request. Return whether the email was
+    """Save a new email address on the organisation, listing or owner and restart the request. Return whether the email was
     sent.
     """
     with transaction.atomic():
         locked = _lock(request)
-        owner = locked.organization or locked.service
-        assert owner is not None  # guaranteed by a check constraint
-        owner.email = address
-        owner._history_user = by
-        owner.save()
+        party = locked.party
+        party.email = address
+        if locked.owner:
+            _check_address_is_free(locked.owner)
+        party._history_user = by
+        party.save()
         locked.set_address(address)
         locked.call_reason = ""
         locked.mails_sent = 0
@@ -66,6 +68,11 @@ def correct_address(*, request: ReviewRequest, address: str, by: AbstractBaseUse
         locked.save(update_fields=["call_reason", "mails_sent", "last_sent_on"])
         log(instance=locked, action="localoffer.review.mend_address", user=by)
     return send(locked, today=dates.today())
+
+
+def _check_address_is_free(owner: GuideOwner) -> None:
+    if GuideOwner.objects.filter(email__iexact=owner.email).exclude(pk=owner.pk).exists():
+        raise ActionError("Another owner has this address. Give them the guides instead.", code="address_in_use")
 
 
 def _lock(request: ReviewRequest) -> ReviewRequest:

@@ -2,10 +2,12 @@
 
 Nothing is sent unless the council has turned this on. Listings that were never confirmed are asked about within a
 fortnight. The rest are spread over the sending days, starting with the one confirmed longest ago. No email goes out at
-weekends, on bank holidays or in school holidays, when clubs are closed."""
+weekends, on bank holidays or in school holidays, when clubs are closed.
+
+The owner of a guide is asked and reminded in the same way, whether or not providers are."""
 
 import logging
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from datetime import date, timedelta
 from math import ceil
@@ -15,12 +17,13 @@ from urllib.parse import urlsplit
 from django.conf import settings
 from django.db.models import F, Q
 from django.template.loader import render_to_string
-from django.urls import reverse
 
 from localoffer.listings.freshness import Rules, load_rules
-from localoffer.models import CallReason, Organization, ReviewLink, ReviewRequest, ReviewSettings, Service
+from localoffer.models import CallReason, GuideOwner, GuideOwnership, Organization, ReviewLink, ReviewRequest, ReviewSettings, Service
+from localoffer.models.reviews import ReviewRequestQuerySet
 from localoffer.models.services.listing import ServiceQuerySet
-from localoffer.reviews.tokens import make_token, new_link
+from localoffer.reviews.guides.selectors import get_due_ownerships
+from localoffer.reviews.tokens import get_path, new_link
 from localoffer.schedules.school_calendar import load_bank_holidays, school_breaks
 from search.areas.current import area
 from signpost.background.mail import describe_missing_server
@@ -124,7 +127,12 @@ def send_review_requests(*, today: date) -> RunSummary:
     run = RunSummary(answered=close_answered(today=today))
     campaign = ReviewSettings.load()
     days = sending_days(campaign)
-    if not campaign.is_on or not days.holds(today):
+    if not days.holds(today):
+        return run
+    _open_due_owner_requests(today)
+    if not campaign.is_on:
+        _remind(run, campaign, today)
+        _fill_call_list(run, campaign, [], today)
         return run
     review_rules = load_rules()
     _extend_open_requests(review_rules, today)
@@ -140,8 +148,8 @@ def send_review_requests(*, today: date) -> RunSummary:
 
 
 def close_answered(*, today: date) -> int:
-    """Close requests with no unanswered listings, and return the count."""
-    answered = [request for request in ReviewRequest.objects.open() if not request.unanswered().exists()]
+    """Close requests with nothing unanswered, and return the count."""
+    answered = [request for request in ReviewRequest.objects.open() if request.is_answered]
     for request in answered:
         request.closed_on = today
         with batch_transaction():
@@ -152,7 +160,7 @@ def close_answered(*, today: date) -> int:
 def get_due_recipients(held: Rules, today: date) -> Iterator[Recipient]:
     """Yield recipients with a due or unconfirmed listing and no open request, least recently confirmed first."""
     open_requests = ReviewRequest.objects.open()
-    without_organization = open_requests.filter(organization=None)
+    without_organization = open_requests.exclude(service=None)
     listings = (
         _get_reviewable_listings(today)
         .exclude(organization__in=open_requests.exclude(organization=None).values("organization"))
@@ -216,6 +224,25 @@ def open_request(*, party: Recipient, today: date) -> ReviewRequest:
     return request
 
 
+@batch_transaction()
+def open_owner_request(owner: GuideOwner, ownerships: Collection[GuideOwnership], *, today: date) -> ReviewRequest:
+    """Add the guides to the owner's request and start its emails afresh, without sending one."""
+    owner.ownerships.filter(pk__in=[ownership.pk for ownership in ownerships]).update(is_asked=True)
+    afresh = {"mails_sent": 0, "last_sent_on": None, "call_reason": ""}
+    request, _ = ReviewRequest.objects.update_or_create(
+        owner=owner, closed_on=None, defaults=afresh, create_defaults={"opened_on": today}
+    )
+    request.set_address(owner.email)
+    return request
+
+
+def _open_due_owner_requests(today: date) -> None:
+    """Guides that will soon be due go in the same email."""
+    soon = get_due_ownerships(today + timedelta(days=LOOKAHEAD_DAYS))
+    for owner in GuideOwner.objects.filter(pk__in=get_due_ownerships(today).values("owner")):
+        open_owner_request(owner, list(soon.filter(owner=owner)), today=today)
+
+
 def send(request: ReviewRequest, *, today: date) -> bool:
     """Queue the request's next email to its current address, and return whether it is on its way.
 
@@ -247,22 +274,28 @@ def send(request: ReviewRequest, *, today: date) -> bool:
 def _send_email(link: ReviewLink, *, number: int) -> None:
     """Send the first email or a reminder, listing everything still unanswered."""
     campaign = ReviewSettings.load()
-    listings: Iterable[Service] = link.request.unanswered()
+    request = link.request
     context = {
-        "name": link.request.name,
+        "name": request.name,
         "area": area().name,
-        "listings": [(service.name, f"{settings.SITE_URL}{service.get_absolute_url()}") for service in listings],
-        "address": f"{settings.SITE_URL}{reverse('localoffer:confirm-listings', args=[make_token(link)])}",
+        "address": f"{settings.SITE_URL}{get_path(link)}",
         "expires_on": link.expires_on,
         "is_reminder": number > 1,
         "is_last": number == MAX_EMAILS,
         "signed": campaign.signed,
     }
-    subject = f"{'Reminder: are' if number > 1 else 'Are'} your details still correct? {link.request.name}"
+    opening = "Reminder: are" if number > 1 else "Are"
+    if request.owner:
+        subject = f"{opening} your Local Offer guides correct?"
+        body = render_to_string("localoffer/mail/check_guides.txt", context | {"guides": request.unanswered_guides()})
+    else:
+        subject = f"{opening} your details still correct? {request.name}"
+        listings = [(each.name, f"{settings.SITE_URL}{each.get_absolute_url()}") for each in request.unanswered()]
+        body = render_to_string("localoffer/mail/still_right.txt", context | {"listings": listings})
     send_notification(
-        link.request.address,
+        request.address,
         subject,
-        render_to_string("localoffer/mail/still_right.txt", context),
+        body,
         reply_to=[campaign.reply_to] if campaign.reply_to else None,
         # Message-ID identifies the request in a bounce.
         headers={"Message-ID": message_id(link)},
@@ -290,10 +323,15 @@ def _resume_addressed_requests() -> None:
                 request.save(update_fields=["call_reason"])
 
 
+def _get_chased(campaign: ReviewSettings) -> ReviewRequestQuerySet:
+    awaited = ReviewRequest.objects.awaiting_reply()
+    return awaited if campaign.is_on else awaited.exclude(owner=None)
+
+
 def _remind(run: RunSummary, campaign: ReviewSettings, today: date) -> None:
     """Retry first emails that failed, then send reminders. Those that pile up over a holiday take several days."""
     cutoff = today - timedelta(days=campaign.days_between)
-    due = ReviewRequest.objects.awaiting_reply().filter(mails_sent__lt=MAX_EMAILS).exclude(last_sent_on__gt=cutoff)
+    due = _get_chased(campaign).filter(mails_sent__lt=MAX_EMAILS).exclude(last_sent_on__gt=cutoff)
     limit = max(EMAILS_A_MINUTE, ceil(_count_recipients(today) / FORTNIGHT_SENDING_DAYS))
     for request in due.order_by(F("last_sent_on").asc(nulls_first=True), "pk")[:limit]:
         _send_paced(request, run, today)
@@ -321,10 +359,10 @@ def _fill_call_list(run: RunSummary, campaign: ReviewSettings, recipients: list[
     """
     cutoff = today - timedelta(days=campaign.days_between)
     room = MAX_NEW_CALLS - ReviewRequest.objects.to_call().filter(called_on=None).count()
-    ignored = ReviewRequest.objects.awaiting_reply().filter(mails_sent__gte=MAX_EMAILS, last_sent_on__lte=cutoff)
+    ignored = _get_chased(campaign).filter(mails_sent__gte=MAX_EMAILS, last_sent_on__lte=cutoff)
     lapsed = set(ignored.filter(listings__checked_on__lt=F("opened_on")))
     for request in ignored:
-        if room > 0 or request in lapsed:
+        if room > 0 or request in lapsed or request.owner_id:
             request.call_reason = CallReason.NO_ANSWER
             with batch_transaction():
                 request.save(update_fields=["call_reason"])

@@ -23,7 +23,7 @@ class RoleForm(forms.Form):
 class AddressForm(forms.Form):
     """A corrected email address."""
 
-    address = forms.EmailField(label="Correct email address", help_text="Saved to the organisation’s record.")
+    address = forms.EmailField(label="Correct email address", help_text="Saved to their record.")
 
 
 class OutcomeView(ActionView):
@@ -70,5 +70,5 @@ class CorrectEmailView(OutcomeView):
 
     def get_success_message(self) -> str:
         if self.result:
-            return "Email address saved. We have emailed the provider."
+            return f"Email address saved. We have emailed the {'owner' if self.object.owner else 'provider'}."
         return "Email address saved. The email could not be sent. We will try again tomorrow."

@@ -2,24 +2,30 @@
 
 from typing import Any
 
+from django import forms
+from django.core.exceptions import PermissionDenied
 from django.db.models import QuerySet
+from django.http import HttpResponse
 from django.template.loader import render_to_string
 from django.urls import URLPattern, path, reverse
 from django.utils.safestring import SafeString, mark_safe
-from django.views.generic import DetailView, TemplateView
+from django.views.generic import DetailView
 from wagtail.admin.ui.tables import Column, TitleColumn
 from wagtail.admin.views import generic
+from wagtail.admin.widgets import AdminDateInput
 from wagtail.admin.widgets.button import HeaderButton
+from wagtail.log_actions import log
 
 from localoffer.listings.freshness import load_rules
 from localoffer.listings.presenters.contacts import get_contact_methods
 from localoffer.listings.presenters.listing import present_listing
-from localoffer.models import ReviewRequest, ReviewSettings, Service
+from localoffer.models import GuideCheck, GuideOwnership, ReviewRequest, ReviewRule, ReviewSettings, Service
 from localoffer.reviews.actions.confirm import get_last_provider_role
 from localoffer.reviews.actions.request import MAX_NEW_CALLS, sending_days
-from localoffer.reviews.admin import call_outcomes
+from localoffer.reviews.admin import REVIEWS_TITLE, call_outcomes
 from localoffer.reviews.admin.call_outcomes import AddressForm, RoleForm
 from localoffer.reviews.first_checks import get_first_checks
+from localoffer.reviews.guides import admin as guides
 from localoffer.reviews.selectors import forecast, summarise_freshness
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.schedules.school_calendar import school_calendar
@@ -27,7 +33,7 @@ from localoffer.ui.tables import DayColumn
 from localoffer.ui.views import BaseAdminView, WorkListViewSet
 from search.lib import dates
 from search.lib.request_cache import request_cache_scope
-from signpost.screens.action_view import Crumb
+from signpost.screens.action_view import ActionView, Crumb
 
 
 class BaseReviewView(BaseAdminView):
@@ -36,26 +42,64 @@ class BaseReviewView(BaseAdminView):
     permission_required = "change"
 
 
-class ReviewsView(BaseReviewView, TemplateView):
-    """Show overdue listings by topic and type, a forecast, and the progress of review emails."""
+def can_see_reviews(user: Any) -> bool:
+    """An administrator sees only the rules."""
+    return bool(user.has_perm("localoffer.view_reviewrequest") or user.has_perm("localoffer.change_reviewrule"))
 
-    page_title = "Listing reviews"
-    permission_required = "view"
+
+class EmailsForm(forms.ModelForm):
+    class Meta:
+        model = ReviewSettings
+        fields = ["is_on", "most_a_day", "days_between", "pauses_in_holidays", "paused_until", "signed", "reply_to", "script"]
+        widgets = {"paused_until": AdminDateInput, "script": forms.Textarea(attrs={"rows": 5})}
+
+
+class ReviewsView(ActionView):
+    """Show what is overdue, the progress and settings of review emails, and the rules."""
+
+    model = ReviewRequest
+    form_class = EmailsForm
+    page_title = REVIEWS_TITLE
+    header_icon = "mail"
+    success_message = "Review emails updated."
     template_name = "localoffer/admin/reviews/index.html"
 
     @property
     def header_buttons(self) -> list[Any]:
-        return [
-            HeaderButton("Call list", reverse("reviews:index"), icon_name="list-ul"),
-            HeaderButton("Review rules", reverse("review_rules:index"), icon_name="tasks"),
-        ]
+        if not self.by.has_perm("localoffer.change_reviewrequest"):
+            return []
+        return [HeaderButton("Call list", reverse("reviews:index"), icon_name="list-ul")]
+
+    def user_has_permission(self, permission: str) -> bool:
+        return can_see_reviews(self.by)
+
+    def get_object(self) -> ReviewSettings:
+        campaign: ReviewSettings = ReviewSettings.load()
+        return campaign
+
+    def post(self, *args: Any, **kwargs: Any) -> HttpResponse:
+        if not self.by.has_perm("localoffer.change_reviewsettings"):
+            raise PermissionDenied
+        return super().post(*args, **kwargs)
+
+    def submit(self, form: Any) -> None:
+        log(instance=form.save(), action="wagtail.edit", user=self.by)
+
+    def get_success_url(self) -> str:
+        return reverse("reviews:overview")
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        context = super().get_context_data(rules=ReviewRule.objects.all(), **kwargs)
+        if self.by.has_perm("localoffer.view_reviewrequest"):
+            context |= self._get_progress()
+        return context
+
+    def _get_progress(self) -> dict[str, Any]:
         today = dates.today()
         review_rules = load_rules()
-        campaign = ReviewSettings.load()
+        campaign = self.object
         first_checks = get_first_checks(today=today)
-        return super().get_context_data(
+        return dict(
             standing=summarise_freshness(review_rules, today=today),
             forecast=forecast(review_rules, today=today),
             campaign=campaign,
@@ -63,11 +107,12 @@ class ReviewsView(BaseReviewView, TemplateView):
             address_links=self._get_address_links(first_checks.without_address),
             max_new_calls=MAX_NEW_CALLS,
             is_paused=not sending_days(campaign).holds(today),
-            asked=ReviewRequest.objects.awaiting_reply().count(),
+            asked=ReviewRequest.objects.awaiting_reply().filter(owner=None).count(),
             to_call=ReviewRequest.objects.to_call().count(),
             bounced=ReviewRequest.objects.bounced().count(),
             calls_url=reverse("reviews:index"),
-            **kwargs,
+            owned_guides=GuideOwnership.objects.count(),
+            guide_answers=GuideCheck.objects.waiting().count(),
         )
 
     def _get_address_links(self, listings: list[Service]) -> list[tuple[Service, str]]:
@@ -88,13 +133,15 @@ class CallListView(generic.IndexView):
     any_permission_required = ["change"]
 
     def get_base_queryset(self) -> QuerySet:
-        return ReviewRequest.objects.to_call().select_related("organization", "service")
+        return ReviewRequest.objects.to_call().select_related("organization", "service", "owner")
 
 
 class CallView(BaseReviewView, DetailView):
     """Show the script, phone numbers and public details of each listing, with a button for each outcome."""
 
-    template_name = "localoffer/admin/reviews/call.html"
+    def get_template_names(self) -> list[str]:
+        name = "call_owner" if self.object.owner else "call"
+        return [f"localoffer/admin/reviews/{name}.html"]
 
     def get_queryset(self) -> QuerySet:
         return ReviewRequest.objects.select_related("organization", "service")
@@ -138,23 +185,23 @@ class ReviewViewSet(WorkListViewSet):
     model = ReviewRequest
     name = "reviews"
     icon = "mail"
-    menu_label = "Listing reviews"
     index_view_class = CallListView
     form_fields = ["address"]
     list_display = [
-        TitleColumn("name", label="Organisation", url_name="reviews:call"),
+        TitleColumn("name", label="Organisation or owner", url_name="reviews:call"),
         Column("get_call_reason_display", label="Reason"),
         DayColumn("opened_on", label="First contacted", classname="on-wide-screens"),
         DayColumn("called_on", label="Last called"),
     ]
 
-    @property
-    def menu_url(self) -> str:
-        return reverse(self.get_url_name("overview"))
-
     def get_urlpatterns(self) -> list[URLPattern]:
         return [
             path("", self.construct_view(ReviewsView), name="overview"),
+            path("owners/", self.construct_view(guides.OwnersView), name="owners"),
+            path("owners/add/", self.construct_view(guides.OwnerView), name="add_owner"),
+            path("owners/<int:pk>/", self.construct_view(guides.OwnerView), name="edit_owner"),
+            path("owners/email/", self.construct_view(guides.AskView), name="ask_owners"),
+            path("owners/answers/<int:pk>/", self.construct_view(guides.AnswerView), name="answer"),
             path("calls/", self.index_view, name="index"),
             path("calls/results/", self.index_results_view, name="index_results"),
             path("calls/<int:pk>/", self.construct_view(CallView), name="call"),

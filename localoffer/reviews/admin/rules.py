@@ -3,9 +3,9 @@
 from typing import Any
 
 from django import forms
+from django.urls import URLPattern
 from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel, ObjectList
-from wagtail.admin.ui.tables import BooleanColumn, Column
 from wagtail.admin.views import generic
 
 from localoffer.models import ReviewRule
@@ -54,15 +54,8 @@ class ReviewRuleViewSet(StaffModelViewSet):
     model = ReviewRule
     name = "review_rules"
     icon = "tasks"
-    menu_label = "Review rules"
     edit_view_class = RuleEditView
     copy_view_enabled = False
-    list_display = [
-        "__str__",
-        Column("days_to_due", label="Days until due"),
-        Column("days_to_overdue", label="Days until overdue"),
-        BooleanColumn("hides", label="Hides overdue listings"),
-    ]
     edit_handler = ObjectList(
         [
             FieldRowPanel([FieldPanel("days_to_due"), FieldPanel("days_to_overdue")]),
@@ -73,3 +66,12 @@ class ReviewRuleViewSet(StaffModelViewSet):
         ],
         base_form_class=RuleForm,
     )
+
+    def get_common_view_kwargs(self, **kwargs: Any) -> dict[str, Any]:
+        """The reviews screen lists the rules, and there is always one for each type."""
+        urls = {"index_url_name": "reviews:overview", "add_url_name": None, "delete_url_name": None}
+        return super().get_common_view_kwargs(**kwargs) | urls
+
+    def get_urlpatterns(self) -> list[URLPattern]:
+        names = ("edit", "history", "history_results", "usage")
+        return [pattern for pattern in super().get_urlpatterns() if pattern.name in names]

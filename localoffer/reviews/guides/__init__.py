@@ -1,0 +1,1 @@
+"""Guides checked by their owners, who are asked and reminded as providers are."""
