@@ -126,6 +126,7 @@ def _load_directory() -> None:
 
 def _load_guides() -> None:
     starter.load_guides(today())
+    reviews.load_guide_owners(today())
     starter.load_topics()
     advice = GuidePage.objects.in_english().get(slug="free-independent-advice")
     PromotedResult.objects.create(searches="red tape\njumping through hoops", page=advice)

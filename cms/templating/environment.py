@@ -38,6 +38,7 @@ from localoffer.listings.related import get_listings_for_guide
 from localoffer.listings.sessions import has_sessions
 from localoffer.places_to_go.links import get_places_url
 from localoffer.places_to_go.selectors import has_places
+from localoffer.reviews.guides.selectors import get_public_check
 from localoffer.schools.selectors import has_schools
 from localoffer.search import browse
 from localoffer.search.carried import add_to_url, select_carried, write_date_range, write_open_days
@@ -195,6 +196,7 @@ def environment(**options: Any) -> Environment:
         "add_local_waits": add_local_waits,
         "letter_recipient": get_letter_recipient,
         "key_services": topic_selectors.get_key_services,
+        "public_check": get_public_check,
         "services_that_help": get_listings_for_guide,
         "snapshot_html": snapshot_html.with_linked_images,
         "snapshot_attachments": snapshot_html.list_attachments,

@@ -205,7 +205,8 @@ class GuideOwner(models.Model):
         error_messages={"unique": "Another owner has this address. Give them the guides instead."},
     )
     post = models.CharField(
-        max_length=200, help_text="For example, “Principal Educational Psychologist”. Published when they check a guide."
+        max_length=200,
+        help_text="For example, “Principal Educational Psychologist”. Published when they check a guide.",
     )
 
     class Meta:

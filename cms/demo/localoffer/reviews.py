@@ -11,6 +11,8 @@ from localoffer.models import (
     Confirmation,
     Contact,
     Flag,
+    GuideOwner,
+    GuidePage,
     Organization,
     ReviewRequest,
     ReviewSettings,
@@ -19,7 +21,9 @@ from localoffer.models import (
     Service,
     Way,
 )
-from localoffer.reviews.actions.request import get_due_recipients, open_request
+from localoffer.reviews.actions.request import get_due_recipients, open_owner_request, open_request
+from localoffer.reviews.guides import actions as guide_actions
+from localoffer.reviews.guides.selectors import list_owned_guides
 from localoffer.reviews.tokens import new_link
 
 # Keywords in organisation names. The first match sets the sector; the default is charity.
@@ -44,6 +48,8 @@ REVIEW_REQUESTS = (
     ("", 1, 3),
 )
 ANSWERED_REQUESTS = 5
+OWNED_GUIDES = SLUGS
+OWNERS_NOTE = "Please add that families can ask their caseworker for a meeting at any point."
 
 
 def load(day: date) -> None:
@@ -71,6 +77,21 @@ def load(day: date) -> None:
         reason="The club's insurance has run out, but it is still running. We rang on Monday and are waiting for the new certificate.",
         by=User.objects.get(email="moderator@example.org"),
     )
+
+
+def load_guide_owners(day: date) -> None:
+    """Give four guides an owner, who has answered about three. Run after the guides have been loaded."""
+    owner = GuideOwner(name="Imogen Thackray", email="imogen.thackray@example.org", post="Head of SEND Assessment")
+    guide_actions.save_owner(owner=owner, guides=GuidePage.objects.in_english().filter(slug__in=OWNED_GUIDES))
+    sent = day - timedelta(days=4)
+    request = open_owner_request(owner, list(owner.ownerships.all()), today=sent)
+    new_link(request, today=sent)
+    ReviewRequest.objects.filter(pk=request.pk).update(mails_sent=1, last_sent_on=sent)
+    checked, correct, wrong, _ = list_owned_guides(owner.ownerships.all())
+    for guide, note in ((checked, ""), (correct, ""), (wrong, OWNERS_NOTE)):
+        guide_actions.record_answer(guide=guide, is_correct=not note, note=note, local_answers={})
+    editor = User.objects.get(email="editor@example.org")
+    guide_actions.settle_answer(check=owner.checks.get(guide=checked.draft.pk), by=editor, accept=True)
 
 
 def _add_answered_requests() -> None:

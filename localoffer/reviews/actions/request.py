@@ -19,7 +19,16 @@ from django.db.models import F, Q
 from django.template.loader import render_to_string
 
 from localoffer.listings.freshness import Rules, load_rules
-from localoffer.models import CallReason, GuideOwner, GuideOwnership, Organization, ReviewLink, ReviewRequest, ReviewSettings, Service
+from localoffer.models import (
+    CallReason,
+    GuideOwner,
+    GuideOwnership,
+    Organization,
+    ReviewLink,
+    ReviewRequest,
+    ReviewSettings,
+    Service,
+)
 from localoffer.models.reviews import ReviewRequestQuerySet
 from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.reviews.guides.selectors import get_due_ownerships

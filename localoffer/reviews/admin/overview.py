@@ -50,7 +50,16 @@ def can_see_reviews(user: Any) -> bool:
 class EmailsForm(forms.ModelForm):
     class Meta:
         model = ReviewSettings
-        fields = ["is_on", "most_a_day", "days_between", "pauses_in_holidays", "paused_until", "signed", "reply_to", "script"]
+        fields = [
+            "is_on",
+            "most_a_day",
+            "days_between",
+            "pauses_in_holidays",
+            "paused_until",
+            "signed",
+            "reply_to",
+            "script",
+        ]
         widgets = {"paused_until": AdminDateInput, "script": forms.Textarea(attrs={"rows": 5})}
 
 
@@ -99,21 +108,21 @@ class ReviewsView(ActionView):
         review_rules = load_rules()
         campaign = self.object
         first_checks = get_first_checks(today=today)
-        return dict(
-            standing=summarise_freshness(review_rules, today=today),
-            forecast=forecast(review_rules, today=today),
-            campaign=campaign,
-            first_checks=first_checks,
-            address_links=self._get_address_links(first_checks.without_address),
-            max_new_calls=MAX_NEW_CALLS,
-            is_paused=not sending_days(campaign).holds(today),
-            asked=ReviewRequest.objects.awaiting_reply().filter(owner=None).count(),
-            to_call=ReviewRequest.objects.to_call().count(),
-            bounced=ReviewRequest.objects.bounced().count(),
-            calls_url=reverse("reviews:index"),
-            owned_guides=GuideOwnership.objects.count(),
-            guide_answers=GuideCheck.objects.waiting().count(),
-        )
+        return {
+            "standing": summarise_freshness(review_rules, today=today),
+            "forecast": forecast(review_rules, today=today),
+            "campaign": campaign,
+            "first_checks": first_checks,
+            "address_links": self._get_address_links(first_checks.without_address),
+            "max_new_calls": MAX_NEW_CALLS,
+            "is_paused": not sending_days(campaign).holds(today),
+            "asked": ReviewRequest.objects.awaiting_reply().filter(owner=None).count(),
+            "to_call": ReviewRequest.objects.to_call().count(),
+            "bounced": ReviewRequest.objects.bounced().count(),
+            "calls_url": reverse("reviews:index"),
+            "owned_guides": GuideOwnership.objects.count(),
+            "guide_answers": GuideCheck.objects.waiting().count(),
+        }
 
     def _get_address_links(self, listings: list[Service]) -> list[tuple[Service, str]]:
         """Pair each listing with the page that takes its address. After a bounce, only the call page resends."""

@@ -38,7 +38,9 @@ class LocalAnswersForm(forms.Form):
 
     @property
     def local_answers(self) -> dict[str, str]:
-        return {question: self.cleaned_data[name] for name, question in self.questions.items() if self.cleaned_data[name]}
+        return {
+            question: self.cleaned_data[name] for name, question in self.questions.items() if self.cleaned_data[name]
+        }
 
 
 class GuideAnswerForm(LocalAnswersForm):

@@ -19,9 +19,9 @@ from cms.demo.accounts import ACCOUNTS
 from cms.demo.localoffer import providers as demo_providers
 from cms.models import StandardPage
 from governance.core.ledger import checkpoints
-from localoffer.models import Comment, Provider, ReviewLink, Service
+from localoffer.models import Comment, GuideOwnership, Provider, ReviewLink, Service
 from localoffer.providers import auth as provider_auth
-from localoffer.reviews.tokens import make_token
+from localoffer.reviews.tokens import get_path, make_token
 from tests.browser.support.urls import PUBLIC
 from tests.cms.admin.support import read_links
 from tests.crawler import crawl
@@ -110,7 +110,9 @@ def _list_unlinked_urls() -> list[str]:
         Comment.objects.earliest("pk").get_own_url(),
     ]
     for link in ReviewLink.objects.filter(used_at=None):
-        urls.append(reverse("localoffer:confirm-listings", args=[make_token(link)]))
+        urls.append(get_path(link))
+        for ownership in GuideOwnership.objects.filter(owner=link.request.owner_id):
+            urls.append(reverse("localoffer:check-guide", args=[make_token(link), ownership.guide_id]))
     for model in apps.get_models():
         if hasattr(model, "get_private_url"):
             urls += [row.get_private_url() for row in model.objects.order_by("pk")]

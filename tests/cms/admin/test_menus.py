@@ -121,7 +121,7 @@ def test_scrutiny_is_under_governance():
 def test_an_editor_finds_imports_in_the_sidebar_and_rare_screens_under_more_or_settings():
     links = read_links(sign_in("Editor"))
 
-    assert {"Local Offer > Imports", "Local Offer > Listing reviews"} <= links.keys()
+    assert {"Local Offer > Imports", "Local Offer > Listing and guide reviews"} <= links.keys()
     assert list_under(links, "More > Pages and media") == ["Images", "Documents"]
     assert "More > Statutory duties > Annual reports" in links
     assert list_under(links, "Settings > Import settings") == ["Sources", "Import mappings", "Check times and access"]

@@ -27,16 +27,22 @@ from localoffer.models import (
     Claim,
     Comment,
     Contact,
+    GuideIndexPage,
+    GuideOwner,
+    GuidePage,
     Organization,
     Patch,
     Phone,
     Provider,
+    ReviewRequest,
     Schedule,
     Service,
     SharedContact,
     Source,
 )
 from localoffer.providers.editable_fields.base import NEW
+from localoffer.reviews.guides import actions as guide_actions
+from localoffer.reviews.guides.selectors import list_owned_guides
 from tests import accounts
 from tests.cms.integrations.support import SEARCH, erase_from_first_result, tick_all
 from tests.errors import raises_code
@@ -467,3 +473,22 @@ def test_search_reads_a_document_that_was_already_in_force():
     approval = prior_approvals.publish(making.board())
 
     assert [match.subject for match in search_by_name("hydrotherapy pool")] == [f"keptfile:{approval.file_id}"]
+
+
+def test_a_guides_owner_is_shown_their_answers_and_is_erased_with_their_address(officer):
+    guide = GuideIndexPage.objects.get().add_child(instance=GuidePage(title="Buses", summary="Buses.", body="Text."))
+    owner = GuideOwner(name="Ida Quernby", email="transport.lead@example.org", post="Head of Transport")
+    guide_actions.save_owner(owner=owner, guides=[guide])
+    guide_actions.ask_owners(owners=[owner])
+    (owned,) = list_owned_guides(owner.ownerships.all())
+    guide_actions.record_answer(guide=owned, is_correct=False, note="The fare is wrong.", local_answers={})
+
+    found = officer.get(SEARCH, {"name": "Ida Quernby"}).text
+    assert "transport.lead@example.org" in found
+    assert "The fare is wrong." in found
+
+    erase(officer, "Ida Quernby")
+
+    assert find_traces() == set()
+    assert not ReviewRequest.objects.exists()
+    assert guide.checks.get().owner is None

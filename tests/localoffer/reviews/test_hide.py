@@ -229,7 +229,7 @@ def test_administrator_can_edit_rules_and_lead_officer_cannot(editor: Client) ->
     address = reverse("review_rules:edit", args=[ReviewRule.objects.get(kind=Kind.EVENT).pk])
 
     administrator = signed_in("Administrator")
-    rules = BeautifulSoup(administrator.get(reverse("review_rules:index")).content, "html.parser")
+    rules = BeautifulSoup(administrator.get(reverse("reviews:overview")).content, "html.parser")
     assert [link.get_text(strip=True) for link in rules.select(f'table a[href="{address}"]')][:1] == ["Event"]
     values = form_of(administrator, address) | {"days_to_due": "30", "days_to_overdue": "20"}
     assert "more than the days until a check is due" in administrator.post(address, values).content.decode()

@@ -172,7 +172,7 @@ def close_school(council):
 
 def turn_on_review_emails(council):
     page = council.sign_in("editor")
-    menu(page, "Settings > Local Offer settings > Review emails")
+    menu(page, "Local Offer > Listing and guide reviews")
     fill(page, {"Email providers to confirm their listings": True, "Maximum new organisations per day": "10"})
     save(page, "Save")
 
