@@ -48,7 +48,12 @@ REVIEW_REQUESTS = (
     ("", 1, 3),
 )
 ANSWERED_REQUESTS = 5
-OWNED_GUIDES = SLUGS
+OWNED_GUIDES = (
+    "ask-for-an-ehc-needs-assessment",
+    "checking-a-draft-ehc-plan",
+    "ehc-plans-and-annual-reviews",
+    "moving-area-with-an-ehc-plan",
+)
 OWNERS_NOTE = "Please add that families can ask their caseworker for a meeting at any point."
 
 

@@ -23,7 +23,7 @@ FEE = "Give your fee."
 ASHA = {"name": "Asha Quill", "email": "aq@council.example", "post": "Head of Transport"}
 CHECKED = "Checked by Head of Transport on 2 March 2026."
 
-pytestmark = pytest.mark.usefixtures("guides")
+pytestmark = pytest.mark.usefixtures("send_email_without_a_commit", "guides")
 
 
 def build_guide(name, topic):
@@ -262,4 +262,4 @@ def test_review_emails_are_changed_on_the_reviews_screen_only_by_an_editor(edito
     submit(editor, url, is_on="on")
 
     assert ReviewSettings.load().is_on
-    assert "Review emails" not in editor.get(reverse("settings-index")).text
+    assert "reviewsettings" not in editor.get(reverse("settings-index")).text
