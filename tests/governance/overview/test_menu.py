@@ -82,7 +82,7 @@ def test_a_clerk_sees_legal_holds_and_exceptions_once_there_is_one(cast, clerk):
     before = clerk.get(reverse("more-index")).text
 
     dispose.place_hold(subject=item.meeting, reason="An inquiry.", by=monitoring_officer)
-    making.override(item, board.clerk, Override.Duty.RECORD, asked_by=board.chair, by=board.lead)
+    making.override(item, board.clerk, Override.Duty.RECORD, asked_by=board.lead, by=monitoring_officer)
 
     after = clerk.get(reverse("more-index")).text
     assert holds not in before
