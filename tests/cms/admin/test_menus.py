@@ -124,7 +124,7 @@ def test_an_editor_finds_imports_in_the_sidebar_and_rare_screens_under_more_or_s
     assert {"Local Offer > Imports", "Local Offer > Listing and guide reviews"} <= links.keys()
     assert list_under(links, "More > Pages and media") == ["Images", "Documents"]
     assert "More > Statutory duties > Annual reports" in links
-    assert list_under(links, "Settings > General")[0] == "Crisis contacts"
+    assert list_under(links, "Settings > General")[:2] == ["Set up your site", "Crisis contacts"]
     assert list_under(links, "Settings > Search") == [
         "Synonyms",
         "Test queries",
