@@ -24,13 +24,15 @@ class ImportIndexView(generic.IndexView):
         buttons = [
             HeaderButton("New import", reverse("imports:read"), icon_name="download"),
             HeaderButton("Import schools", reverse("imports:schools"), icon_name="download"),
-            HeaderButton("Sources", reverse("source:index"), icon_name="link"),
-            HeaderButton("Import mappings", reverse("words:index"), icon_name="tag"),
         ]
-        buttons = [button for button in buttons if can_open(self.request, button.url)]
+        return [button for button in buttons if can_open(self.request, button.url)]
+
+    def list_related_screens(self) -> list[tuple[str, str]]:
+        settings = [("Sources", reverse("source:index")), ("Import mappings", reverse("words:index"))]
+        screens = [(label, url) for label, url in settings if can_open(self.request, url)]
         if self.request.user.has_perm(TIMES.permission):
-            buttons.append(HeaderButton(INDEX_TITLE, reverse("check_times:index"), icon_name="time"))
-        return buttons
+            screens.append((INDEX_TITLE, reverse("check_times:index")))
+        return screens
 
 
 class ImportViewSet(WorkListViewSet):
@@ -41,6 +43,7 @@ class ImportViewSet(WorkListViewSet):
     icon = "download"
     menu_label = "Imports"
     index_view_class = ImportIndexView
+    index_template_name = "localoffer/admin/imports/index.html"
     form_fields = ["source"]
 
     @cached_property
