@@ -1,7 +1,5 @@
 """The set-up list’s steps for governance, and the form that creates the usual boards."""
 
-from governance.approvals.prior_approvals.actions import accept_document, add_document
-from governance.core.files.actions import store_file
 import io
 from urllib.parse import urlsplit
 
@@ -15,6 +13,8 @@ from django.utils.html import escape
 from cms.models import User
 from cms.onboarding import completion
 from cms.onboarding.forms import OTHER_BODIES
+from governance.approvals.prior_approvals.actions import accept_document, add_document
+from governance.core.files.actions import store_file
 from governance.documents.actions import editions
 from governance.indicators.actions import import_release
 from governance.indicators.imports.release import read_release
