@@ -5,13 +5,12 @@ from typing import Any
 
 from django.core.paginator import Paginator
 from django.db import transaction
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import URLPattern, path, reverse
 from django.views.generic import TemplateView
 from wagtail.admin import messages
 from wagtail.admin.auth import permission_required
-from wagtail.admin.menu import MenuItem
 from wagtail.admin.viewsets.base import ViewSet
 
 from localoffer.exceptions import ActionError
@@ -102,17 +101,9 @@ class _QuestionView(QuestionView):
         self.report_saved(f"Saved “{listing}”: {times}. {visibility.label}", key=sessions[0].pk, edit_url=edit_url)
 
 
-class _EditorMenuItem(MenuItem):
-    def is_shown(self, request: HttpRequest) -> bool:
-        return request.user.has_perm(TIMES.permission)
-
-
 class CheckTimesViewSet(ViewSet):
     name = "check_times"
     url_prefix = "check-times"
-    menu_label = INDEX_TITLE
-    icon = "time"
-    menu_item_class = _EditorMenuItem
 
     def get_urlpatterns(self) -> list[URLPattern]:
         for_editors = permission_required(TIMES.permission)
