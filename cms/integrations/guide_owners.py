@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from django.utils.html import linebreaks
+from django.utils.html import linebreaks, urlize
 
 from cms.models import StarterRecord
 from cms.starter.actions import change_page
@@ -27,7 +27,7 @@ def save_answers(guide: GuidePage, texts: Mapping[str, str], *, by: Any) -> None
     def add_answers(draft: GuidePage) -> None:
         body = list(draft.body.raw_data)
         for question, text in texts.items():
-            answers.set_answer(body, question, linebreaks(text, autoescape=True))
+            answers.set_answer(body, question, linebreaks(urlize(text, autoescape=True)))
         draft.body = body
 
     change_page(guide, add_answers, by=by)

@@ -175,12 +175,13 @@ def test_needs_a_change_takes_a_note_ends_the_check_and_gets_a_reply(editor, lin
 
 
 def test_local_answers_reach_the_guide_only_through_an_editor(editor, link):
-    url = answer(link, "buses", **{"local-give-your-fee": "It costs £10 <b>a term"})
+    url = answer(link, "buses", **{"local-give-your-fee": "It costs £10 <b>a term. See https://example.org/fees"})
     assert "£10" not in read("buses")
 
     submit(editor, url)
 
     assert "It costs £10 &lt;b&gt;a term" in read("buses")
+    assert 'href="https://example.org/fees"' in read("buses")
     assert "Checked by" not in read("buses")
     assert FEE not in Client().get(f"{link}{get('buses').pk}/").text
 
