@@ -8,6 +8,7 @@ from django.utils.text import slugify
 from localoffer.reviews.forms import MAX_COMMENT_LENGTH
 from localoffer.reviews.guides.questions import list_open_questions
 from localoffer.reviews.guides.selectors import OwnedGuide
+from signpost.forms.text_limits import TextLimitsMixin
 
 CORRECT = "correct"
 NEEDS_CHANGE = "change"
@@ -43,7 +44,7 @@ class LocalAnswersForm(forms.Form):
         }
 
 
-class GuideAnswerForm(LocalAnswersForm):
+class GuideAnswerForm(TextLimitsMixin, LocalAnswersForm):
     wording = forms.CharField(required=False)
     answer = forms.ChoiceField(
         choices=[(CORRECT, "Correct"), (NEEDS_CHANGE, "Needs a change")],

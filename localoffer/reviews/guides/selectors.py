@@ -10,6 +10,7 @@ from wagtail.permissions import page_permission_policy
 
 from localoffer.models import GuideCheck, GuideOwner, GuideOwnership, GuidePage
 from localoffer.reviews.guides.wording import digest_wording
+from signpost.caching.lookups import cache_until_changed
 
 
 class Stage(models.TextChoices):
@@ -82,12 +83,19 @@ def get_editable_guides(user: Any) -> QuerySet[GuidePage]:
 
 def get_public_check(guide: GuidePage) -> GuideCheck | None:
     """Return the accepted check of this wording, unless an owner has since said that it needs a change."""
-    verdicts = GuideCheck.objects.filter(guide_id=guide.pk).exclude(is_correct=True, is_accepted=False)
-    if not verdicts:
-        return None
-    digest = digest_wording(guide)
-    latest = next((check for check in verdicts if check.digest == digest), None)
+    verdicts = _get_latest_verdicts().get(guide.pk)
+    latest = verdicts.get(digest_wording(guide)) if verdicts else None
     return latest if latest and latest.is_correct else None
+
+
+@cache_until_changed
+def _get_latest_verdicts() -> dict[int, dict[str, GuideCheck]]:
+    """Return, by guide and wording, the latest answer that was accepted or asked for a change."""
+    checks = GuideCheck.objects.exclude(is_correct=True, is_accepted=False).defer("note", "local_answers")
+    verdicts: dict[int, dict[str, GuideCheck]] = {}
+    for check in checks.order_by("pk"):
+        verdicts.setdefault(check.guide_id, {})[check.digest] = check
+    return verdicts
 
 
 def get_due_ownerships(today: date) -> QuerySet[GuideOwnership]:

@@ -71,7 +71,10 @@ def test_overview_shows_overdue_counts_and_the_forecast(editor: Client, clubs: R
 
     assert "2 of 3 listings (67%) are overdue" in page_text(soup)
     assert "At the current rate (0.0 a week), 2 will be overdue by February 2027" in page_text(soup)
-    rows = {row.th.get_text(): [cell.get_text() for cell in row.select("td")] for row in soup.select("tbody tr")}
+    rows = {
+        row.th.get_text(): [cell.get_text() for cell in row.select("td")]
+        for row in soup.select("table:not(#rules) tbody tr")
+    }
     assert rows[Term.objects.get(code="things-to-do").name][:2] == ["100% (2)", "2"]
     assert rows[Term.objects.get(code="travel-and-transport").name][:2] == ["0% (0)", "1"]
     assert rows["Activity"][:2] == ["100% (2)", "2"]
