@@ -22,9 +22,10 @@ from governance.models import Confirmation, Terms
 from governance.plan.rounds.actions import rounds
 from localoffer.bootstrap import set_up_change_rules
 from localoffer.lib import antispam
-from localoffer.models import Organization, Provider, ProviderAccess, Service
+from localoffer.models import GuideIndexPage, GuideOwner, GuidePage, Organization, Provider, ProviderAccess, Service
 from localoffer.providers import editable_fields
 from localoffer.reviews.actions import request as review_requests
+from localoffer.reviews.guides import actions as guide_actions
 from tests.factories import governance as making
 from tests.governance.coproduction.consultations.support import COMMENT_TEXT, circulate, consultation_details
 from tests.governance.support import approval_rounds, plans
@@ -318,6 +319,21 @@ def test_confirming_a_listing_from_an_email(browser, send, club, django_capture_
 
 
 # Officers and partners
+
+
+@sends("localoffer:check-guide")
+def test_checking_a_guide_from_an_email(browser, send, django_capture_on_commit_callbacks):
+    guide = GuideIndexPage.objects.get().add_child(instance=GuidePage(title="Buses", summary="Buses.", body="Text."))
+    owner = GuideOwner(name="Asha Quill", email="asha@example.org", post="Head of Transport")
+    guide_actions.save_owner(owner=owner, guides=[guide])
+    with django_capture_on_commit_callbacks(execute=True):
+        guide_actions.ask_owners(owners=[owner])
+    browser.open(find_in_last_email(r"/local-offer/confirm-listings/\S+"))
+    browser.open(browser.page.select_one(".govuk-task-list a")["href"])
+
+    send("Send my answer", {"answer": "correct"})
+
+    assert guide.checks.get().is_correct
 
 
 @sends("weekly-email")

@@ -21,7 +21,7 @@ def get_emailed_link() -> str:
 
 
 def test_provider_confirms_from_emailed_link(live_demonstration: str, open_page: Callable[..., Page]) -> None:
-    review_request = ReviewRequest.objects.awaiting_reply().first()
+    review_request = ReviewRequest.objects.awaiting_reply().filter(owner=None).first()
     assert review_request is not None
     listing = review_request.unanswered().first()
     assert listing is not None
@@ -41,7 +41,7 @@ def test_provider_confirms_from_emailed_link(live_demonstration: str, open_page:
 
 
 def test_confirmation_page_is_accessible(live_demonstration: str, phone: Page) -> None:
-    review_request = ReviewRequest.objects.awaiting_reply().first()
+    review_request = ReviewRequest.objects.awaiting_reply().filter(owner=None).first()
     assert review_request is not None
     assert send(review_request, today=timezone.localdate())
 
@@ -73,7 +73,7 @@ def test_officer_confirms_by_phone_from_call_list(editor: Page) -> None:
     follow(editor.get_by_role("button", name=re.compile("^Record phone confirmation")))
     editor.get_by_text("confirmed by phone.").wait_for()
 
-    editor.goto("/admin/review_rules/")
-    follow(editor.locator("table.listing tbody").get_by_role("link", name="Activity").first)
+    editor.goto("/admin/reviews/")
+    follow(editor.locator("#rules").get_by_role("link", name="Activity").first)
     checks.assert_accessible(editor)
     take_screenshot(editor, "rule")
