@@ -133,7 +133,7 @@ def test_an_editor_finds_imports_in_the_sidebar_and_rare_screens_under_more_or_s
     ]
     assert list_under(links, "Settings > Data sharing") == []
     assert len(list_under(links, "Settings > Directory settings")) == 6
-    assert len(list_under(links, "Settings > Local Offer settings")) == 5
+    assert len(list_under(links, "Settings > Local Offer settings")) == 4
     assert "Settings > Local Offer settings > Import old website" in links
     assert len(list_under(links, "Settings > Footer and legal pages")) == 3
 

@@ -475,16 +475,17 @@ def test_search_reads_a_document_that_was_already_in_force():
     assert [match.subject for match in search_by_name("hydrotherapy pool")] == [f"keptfile:{approval.file_id}"]
 
 
-def test_a_guides_owner_is_shown_their_answers_and_is_erased_with_their_address(officer):
+@pytest.mark.parametrize("email", ["transport.lead@example.org", "ida.quernby@example.org"])
+def test_a_guides_owner_is_shown_their_answers_and_is_erased_with_their_address(officer, email):
     guide = GuideIndexPage.objects.get().add_child(instance=GuidePage(title="Buses", summary="Buses.", body="Text."))
-    owner = GuideOwner(name="Ida Quernby", email="transport.lead@example.org", post="Head of Transport")
+    owner = GuideOwner(name="Ida Quernby", email=email, post="Head of Transport")
     guide_actions.save_owner(owner=owner, guides=[guide])
     guide_actions.ask_owners(owners=[owner])
     (owned,) = list_owned_guides(owner.ownerships.all())
     guide_actions.record_answer(guide=owned, is_correct=False, note="The fare is wrong.", local_answers={})
 
     found = officer.get(SEARCH, {"name": "Ida Quernby"}).text
-    assert "transport.lead@example.org" in found
+    assert email in found
     assert "The fare is wrong." in found
 
     erase(officer, "Ida Quernby")
