@@ -24,7 +24,7 @@ def list_open_questions(draft: GuidePage) -> list[str]:
 
 
 def save_answers(guide: GuidePage, texts: Mapping[str, str], *, by: Any) -> None:
-    def add_answers(draft: GuidePage) -> None:
+    def add_answers(draft: Any) -> None:
         body = list(draft.body.raw_data)
         for question, text in texts.items():
             answers.set_answer(body, question, linebreaks(urlize(text, autoescape=True)))

@@ -67,7 +67,8 @@ class GovernanceBoards:
             )
         model = editions.page_model_for(document)
         slug = slugify(period.replace("/", "-"))
-        if unsubmitted := document.editions.filter(slug=slug, state=EditionState.DRAFTING, page__isnull=False).first():
+        unsubmitted = document.editions.filter(slug=slug, state=EditionState.DRAFTING).first()
+        if unsubmitted and unsubmitted.page:
             return _replace_text(unsubmitted.page.specific, paper, by)
         page = model(title=paper.title, slug=f"{document.slug}-{slug}", live=False, owner=by)
         assert isinstance(page, EditionPage)

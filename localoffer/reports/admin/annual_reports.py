@@ -139,6 +139,7 @@ class BaseYearView(BaseReportView):
 class ReportView(BaseYearView, PublicationView):
     """Show the year's status, its available actions, the form for its review, and its report."""
 
+    model = AnnualReport
     template_name = "localoffer/admin/reports/annual_report.html"
     edit_permission = "localoffer.change_offerreview"
     success_message = "The review has been saved."
