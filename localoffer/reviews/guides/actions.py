@@ -108,9 +108,23 @@ def settle_answer(
     if accept and review_by:
         _set_review_date(locked, review_by)
     if local_answers:
-        questions.save_answers(locked.guide, local_answers, by=by)
+        _add_local_answers(locked, local_answers, by)
     if reply and locked.owner:
         _send_reply(locked.owner, locked.guide, reply)
+
+
+def _add_local_answers(check: GuideCheck, local_answers: Mapping[str, str], by: Any) -> None:
+    """The check also covers answers that are in the owner's own words, if they read the draft that gets them."""
+    has_read_draft = check.digest == _digest_draft(check.guide_id)
+    questions.save_answers(check.guide, local_answers, by=by)
+    are_own_words = local_answers.items() <= check.local_answers.items()
+    if check.is_accepted and has_read_draft and are_own_words:
+        check.digest = _digest_draft(check.guide_id)
+        check.save(update_fields=["digest"])
+
+
+def _digest_draft(guide_id: int) -> str:
+    return digest_wording(GuidePage.objects.get(pk=guide_id).get_latest_revision_as_object())
 
 
 def _set_review_date(check: GuideCheck, review_by: date) -> None:

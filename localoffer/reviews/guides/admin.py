@@ -240,7 +240,7 @@ class AnswerView(OwnerActionView):
         return actions.describe_why_unacceptable(self.object)
 
     def get_also_shown(self) -> dict[str, Any]:
-        return {"whether it can be accepted": self.refusal}
+        return {"the guide’s wording or the owner’s answer": self.refusal}
 
     def get_form_kwargs(self) -> dict[str, Any]:
         return super().get_form_kwargs() | {"check": self.object, "is_acceptable": not self.refusal}
@@ -263,7 +263,7 @@ class AnswerView(OwnerActionView):
             reply=values.get("reply", ""),
         )
         if form.local_answers:
-            return "Local answers added to “{}”. Its new wording needs a new check."
+            return "Local answers added to “{}”."
         return "Check of “{}” accepted." if accept else "Answer about “{}” closed."
 
     def get_success_message(self) -> str:

@@ -37,7 +37,7 @@ def test_the_scorecard_names_the_overspend_and_keeps_the_forecast_private(client
     page = words(client.get("/plan/indicators/"))
 
     assert "High needs spending (invented data) was £4.2m over budget in 2024/25." in page
-    assert Reading.objects.get(is_private=True).indicator.is_invented
+    assert {reading.indicator.is_invented for reading in Reading.objects.filter(is_private=True)} == {True}
     assert "forecast" not in page
 
 

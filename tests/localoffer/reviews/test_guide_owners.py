@@ -182,8 +182,17 @@ def test_local_answers_reach_the_guide_only_through_an_editor(editor, link):
 
     assert "It costs £10 &lt;b&gt;a term" in read("buses")
     assert 'href="https://example.org/fees"' in read("buses")
-    assert "Checked by" not in read("buses")
+    assert "Checked by" in read("buses")
     assert FEE not in Client().get(f"{link}{get('buses').pk}/").text
+
+
+def test_a_local_answer_that_the_editor_rewords_needs_a_new_check(editor, link):
+    url = answer(link, "buses", **{"local-give-your-fee": "It costs £10 a term."})
+
+    submit(editor, url, **{"local-give-your-fee": "It costs £20 a term."})
+
+    assert "It costs £20" in read("buses")
+    assert "Checked by" not in read("buses")
 
 
 def test_an_editors_own_note_is_not_shown_to_the_owner(client, link):
