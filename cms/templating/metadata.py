@@ -48,7 +48,8 @@ def page_metadata(context: Context, site: SiteSettings, title: Markup, head: Mar
     if request is None or 'content="noindex"' in head or not _has_public_path(request, page):
         return PageMetadata(site.site_name, image=image)
     path = escape_uri_path(request.path)
-    if page is None and (request.GET or request.method == "POST"):
+    has_fixed_title = page is not None or "listing" in context
+    if not has_fixed_title and (request.GET or request.method == "POST"):
         return PageMetadata(site.site_name, path=path, image=image)  # the title may repeat what the visitor typed
     name = Markup(title).striptags()  # noqa: S704 (only converted to plain text)
     url = settings.SITE_URL + path

@@ -17,7 +17,7 @@ from localoffer.listings.presenters.badges import Badge, build_access_badges, bu
 from localoffer.listings.related import INFORMATION_KINDS
 from localoffer.models import Kind, Schedule, Service
 from localoffer.models.services.choices import PLACE_TO_GO
-from localoffer.schedules.chosen_day import add_day_to_url
+from localoffer.schedules.chosen_day import add_key_to_url
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.schedules.session_keys import SessionKey
 from search import registry
@@ -168,12 +168,12 @@ def _save_for_day(card: ListingCard, day: date) -> ListingCard:
     if not key.can_be_saved(dates.today()):
         return card
     name = f"{card.title} on {format_weekday_day_month(day)}"
-    return card._replace(href=add_day_to_url(card.href, day), list_id=str(key), list_name=name)
+    return card._replace(href=add_key_to_url(card.href, key), list_id=str(key), list_name=name)
 
 
 def _save_session(card: ListingCard, key: SessionKey) -> ListingCard:
     name = f"{card.title} on {format_weekday_day_month(key.starts)} at {format_time(key.starts)}"
-    return card._replace(list_id=str(key), list_name=name)
+    return card._replace(href=add_key_to_url(card.href, key), list_id=str(key), list_name=name)
 
 
 def _lead_with_contact(card: ListingCard) -> ListingCard:

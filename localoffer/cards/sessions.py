@@ -8,6 +8,7 @@ from django.utils.text import capfirst
 from localoffer.cards.card import ListingCard, Tag, build_attendance_tags, drop_blanks, set_badges
 from localoffer.listings.presenters.badges import build_outing_badges
 from localoffer.listings.sessions import ListingSession
+from localoffer.schedules.chosen_day import add_key_to_url
 from search.lib.formatting import miles
 from signpost.dates import format_hours, format_time, format_weekday_day_month
 
@@ -20,7 +21,7 @@ def present_session(
     closes_at = timezone.localtime(session.ends).time() if session.ends else None
     card = ListingCard(
         title=session.title,
-        href=session.href,
+        href=add_key_to_url(session.href, session.key) if session.key else session.href,
         picture=session.picture,
         distance=miles(session.miles),
         where=session.where,

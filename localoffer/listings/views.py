@@ -6,6 +6,7 @@ from datetime import date
 from django.conf import settings
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.views.decorators.http import require_safe
 from wagtail.images.shortcuts import get_rendition_or_not_found
 
@@ -20,8 +21,8 @@ from localoffer.listings.sessions import get_listing_sessions
 from localoffer.models import Service, ServiceSlug
 from localoffer.models.imports import SCHOOLS_SOURCE
 from localoffer.privacy.masking import get_text_masker, masked
-from localoffer.schedules.chosen_day import read_visit
 from localoffer.schedules.school_calendar import school_calendar
+from localoffer.shortlist.chosen import present_chosen_date
 from search.backends import get_index_version
 from search.lib import dates
 from search.pipeline.parameters import SearchParameters
@@ -39,15 +40,15 @@ def service(request: HttpRequest, slug: str) -> HttpResponse:
     instance = _get_listing_or_404(slug)
     if instance.merged_into:
         # Temporary, because a browser would remember a permanent redirect after the merge was undone.
-        return redirect(instance.merged_into)
+        return redirect(reverse("localoffer:service", args=[instance.merged_into.slug], query=request.GET))
     if instance.slug != slug:
-        return redirect("localoffer:service", slug=instance.slug, permanent=True)
+        return redirect(reverse("localoffer:service", args=[instance.slug], query=request.GET), permanent=True)
     if not instance.is_public:
         return _not_available(request, instance)
     listing = present_listing(instance, now=dates.now(), calendar=school_calendar())
     similar = _get_similar_shown(slug, dates.today(), get_index_version())
     context = {"listing": listing, "slug": slug, "hits": similar, "today": dates.today()}
-    context["visit"] = read_visit(instance, request.GET)
+    context["chosen"] = present_chosen_date(request, instance)
     context["hosted"] = list_hosted_activities(instance, dates.today())
     context["structured_data"] = build_structured_data(listing, settings.SITE_URL + instance.get_absolute_url())
     return render(request, "localoffer/listings/listing.html", context)

@@ -27,6 +27,13 @@ class SessionKey(NamedTuple):
     venue_checksum: str
 
     @classmethod
+    def for_session(
+        cls, service_id: UUID, starts: datetime, ends: datetime | None, venue_checksum: str
+    ) -> "SessionKey":
+        closes_at = time(ends.hour, ends.minute) if ends else None
+        return cls(service_id, starts.replace(second=0, microsecond=0), closes_at, venue_checksum)
+
+    @classmethod
     def for_visit(cls, service_id: UUID, day: date) -> "SessionKey":
         return cls(service_id, datetime.combine(day, time.min, LONDON), None, _VISIT)
 
@@ -44,9 +51,14 @@ class SessionKey(NamedTuple):
             return self.starts.date() + timedelta(days=1)
         return self.starts.date()
 
-    def __str__(self) -> str:
+    @property
+    def time_and_venue(self) -> str:
+        """The part of the key that tells one listing's sessions apart."""
         closes = f"{self.closes_at:%H%M}" if self.closes_at else ""
-        return f"{self.service_id.hex}_{self.starts:%Y%m%dT%H%M}{closes}_{self.venue_checksum}"
+        return f"{self.starts:%Y%m%dT%H%M}{closes}_{self.venue_checksum}"
+
+    def __str__(self) -> str:
+        return f"{self.service_id.hex}_{self.time_and_venue}"
 
 
 def parse_session_keys(text: str) -> Iterator[SessionKey]:

@@ -3,7 +3,7 @@
 from calendar import SATURDAY
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator
-from datetime import date, datetime, time
+from datetime import date, datetime
 from enum import IntEnum, auto
 from functools import partial
 from typing import Any, Literal, NamedTuple
@@ -103,9 +103,7 @@ class Slot(NamedTuple):
 
     @property
     def key(self) -> SessionKey:
-        starts = self.starts.replace(second=0, microsecond=0)
-        closes_at = time(self.ends.hour, self.ends.minute) if self.ends else None
-        return SessionKey(self.service_id, starts, closes_at, self.venue_checksum)
+        return SessionKey.for_session(self.service_id, self.starts, self.ends, self.venue_checksum)
 
 
 def load_slots(services: QuerySet[Service], first: date, last: date, calendar: SchoolCalendar) -> list[Slot]:

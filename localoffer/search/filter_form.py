@@ -7,6 +7,7 @@ from localoffer.listings.presenters.badges import MAIN_ACCESS
 from localoffer.models.locations import INDOORS
 from localoffer.search.changes import DISTANCES, within
 from localoffer.search.query_string import QueryString
+from localoffer.search.understood import get_understood_values
 from search import registry
 from search.pipeline.ages import format_age, format_ages
 from search.pipeline.parameters import SearchParameters
@@ -39,7 +40,7 @@ class Facet:
 
 @dataclass(frozen=True, slots=True)
 class FilterForm:
-    """The shared fields. `near` and `age` are as typed, and `errors` has a message for each that is wrong."""
+    """The shared fields. `near` and `age` are as typed here or in the query. `errors` says which are wrong."""
 
     near: str
     miles: str
@@ -75,18 +76,21 @@ def build_filter_form(asked: SearchParameters, counts: Counts | None = None) -> 
     The costs and main facilities are always offered. With `counts`, another facility needs a result or to be ticked.
     """
     request = asked.request
-    costs = _list_choices("cost", request.filters.get("cost", ()), counts)
-    access = _list_choices("access", request.filters.get("access", ()), counts)
+    understood = get_understood_values(asked)
+    costs = _list_choices("cost", _get_ticked("cost", asked), counts)
+    access = _list_choices("access", _get_ticked("access", asked), counts)
     main = tuple(choice for choice in access if choice.code in MAIN_ACCESS)
     indoors = tuple(choice for choice in access if choice.code == INDOORS)
     others = tuple(choice for choice in access if choice not in main + indoors and _is_offered(choice))
-    miles = "" if request.miles is None else f"{request.miles:g}"
+    [near] = understood.get("near", [asked.near])
+    [age] = understood.get("age", [asked.age])
+    miles = request.miles or request.radius
     return FilterForm(
-        near=asked.near,
-        miles=miles,
-        age=asked.age,
+        near=near,
+        miles="" if miles is None else f"{miles:g}",
+        age=age,
         errors=_get_field_errors(asked),
-        distances=_list_distances(request.miles),
+        distances=_list_distances(miles),
         cost=Facet("cost", "Cost", costs, is_open=True),
         facilities=Facet("access", "Facilities you need", main, is_open=True),
         more_facilities=Facet("access", "More facilities", others, is_open=_has_selection(others)),
@@ -96,7 +100,7 @@ def build_filter_form(asked: SearchParameters, counts: Counts | None = None) -> 
 
 def build_facet(name: str, title: str, asked: SearchParameters, counts: Counts | None = None) -> Facet:
     """Return one of a page's own facets, folded unless it is in use."""
-    choices = _list_choices(name, asked.request.filters.get(name, ()), counts)
+    choices = _list_choices(name, _get_ticked(name, asked), counts)
     offered = tuple(filter(_is_offered, choices))
     return Facet(name, title, offered, is_open=_has_selection(offered))
 
@@ -124,6 +128,10 @@ def iter_chips(asked: SearchParameters, query_string: QueryString, own_facets: C
 def name_code(code: str) -> str:
     """Return a readable form of a code that has no term."""
     return code.replace("_", " ").replace("-", " ").capitalize()
+
+
+def _get_ticked(facet: str, asked: SearchParameters) -> tuple[str, ...]:
+    return (*asked.request.filters.get(facet, ()), *get_understood_values(asked).get(facet, ()))
 
 
 def _get_field_errors(asked: SearchParameters) -> dict[str, str]:

@@ -41,7 +41,7 @@ def render_card(context: Context, card: Card, today: date, level: int) -> Markup
     else:
         quote = None
 
-    if card.asked_access or context.call(context["my_list"]).contains(shown.list_id):
+    if card.asked_access or context.call(context["my_list"]).find(shown.list_id):
         html = template.render(card=shown, level=level, notes=_NOTES, request=context["request"])
     else:
         html = _render_cached_card(template, shown, level)

@@ -25,6 +25,7 @@ from localoffer.search.controls import build_facets, build_filter_chips, build_s
 from localoffer.search.filter_form import SHARED_FACETS, Chip, Facet, FilterForm, build_filter_form
 from localoffer.search.query_string import QueryString, SearchLink, without_postcodes
 from localoffer.search.unconfirmed import Unconfirmed
+from localoffer.search.understood import PREFILLED, get_understood_values
 from search import registry
 from search.crisis.contact_choice import Contact
 from search.crisis.panel import Urgent
@@ -192,7 +193,8 @@ class Results:
         facets = (*self.form.facets, *self.facets)
         checkboxes = {(facet.name, choice.code) for facet in facets for choice in facet.choices}
         parameters = self.question.hidden("page", "near", "miles", "age")
-        return tuple(parameter for parameter in parameters if parameter not in checkboxes)
+        hidden = tuple(parameter for parameter in parameters if parameter not in checkboxes)
+        return (*hidden, PREFILLED) if get_understood_values(self.asked) else hidden
 
 
 def build_results(

@@ -21,6 +21,7 @@ from localoffer.search.openapi import build_description
 from localoffer.search.presenters import build_results
 from localoffer.search.query_string import QueryString
 from localoffer.search.unconfirmed import find_unconfirmed
+from localoffer.search.understood import read_prefilled_form
 from localoffer.usage.searches import note_search
 from search.documents import HAPPENING, PLACE
 from search.lib import dates
@@ -44,7 +45,7 @@ _NO_ACTIVITIES = Preference("kind", (*HAPPENING, PLACE), refused=True)
 @require_safe
 @request_cache_scope()
 def search(request: HttpRequest) -> HttpResponse:
-    parameters = drop_stale_parameters(carry_to_new_query(request.GET))
+    parameters = drop_stale_parameters(carry_to_new_query(read_prefilled_form(request.GET)))
     url = f"{request.path}?{parameters.urlencode()}"
     if parameters != request.GET and len(url) <= MAX_REDIRECT_LENGTH:
         return redirect(url)

@@ -7,6 +7,7 @@ from localoffer.cards.card import ListingCard, Tag, drop_blanks
 from localoffer.cards.listings import Subject, present_listing
 from localoffer.cards.sessions import present_session
 from localoffer.listings.pictures import NO_PICTURE
+from localoffer.schedules.chosen_day import add_key_to_url
 from localoffer.schedules.occurrences import get_horizon, occurrences
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.shortlist.guides import SavedGuide
@@ -109,7 +110,8 @@ def _present_session(saved: SavedSession, listing: SavedListing | None) -> Entry
     if not session.is_cancelled:
         warnings.append(f"{session.doubt}." if session.doubt else "")
         warnings.append("Public holiday: call before you go." if session.is_public_holiday else "")
-    card = card._replace(warnings=drop_blanks(*warnings), list_id=str(saved.key))
+    href = add_key_to_url(session.href, saved.key) if session.href else ""
+    card = card._replace(href=href, warnings=drop_blanks(*warnings), list_id=str(saved.key))
 
     venues: tuple[SavedVenue, ...] = ()
     if listing and not session.is_cancelled:

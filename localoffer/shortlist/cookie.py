@@ -69,9 +69,10 @@ class MyList:
     def items(self) -> tuple[UUID | SessionKey, ...]:
         return (*self.ids, *self.sessions)
 
-    def contains(self, listing: str) -> bool:
-        """Return whether the list contains this ID or session key, given as a string."""
-        return any(str(item) == listing for item in self.items)
+    def find(self, list_id: str) -> list[UUID | SessionKey]:
+        """Return the item with this ID or session key, or else the saved dates of the listing with this ID."""
+        exact = [item for item in self.items if str(item) == list_id]
+        return exact or [key for key in self.sessions if str(key.service_id) == list_id]
 
     @property
     def is_full(self) -> bool:

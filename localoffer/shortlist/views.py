@@ -16,6 +16,7 @@ from localoffer.shortlist.cards import build_entries
 from localoffer.shortlist.cookie import MAX_AGE, MyList, read_current_list, set_cookie
 from localoffer.shortlist.cookie import my_list as list_of
 from localoffer.shortlist.guides import load_guides
+from localoffer.shortlist.one_offs import date_one_offs
 from localoffer.shortlist.presenters import build_my_list_page
 from search.lib import dates
 from signpost.inputs.csrf import get_safe_referer, require_same_origin
@@ -72,7 +73,7 @@ def worker(request: HttpRequest) -> HttpResponse:
 @require_POST
 @require_same_origin
 def add(request: HttpRequest) -> HttpResponse:
-    added = _keep_public(_get_posted_list(request))
+    added = date_one_offs(_keep_public(_get_posted_list(request)))
     if not added:
         return HttpResponseRedirect(reverse("localoffer:my-list") + "?added=none")
     return _save_and_redirect(request, list_of(request), added, "added")

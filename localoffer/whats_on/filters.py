@@ -72,6 +72,11 @@ class Selection(QueryString):
         """The URL of the whole period, to print. People pass it on, so full postcodes are reduced to districts."""
         return Selection((*self.shared.parameters, ("print", "yes"))).href
 
+    @property
+    def email(self) -> str:
+        """The URL of the staff screen that copies the whole period."""
+        return self._url_for("whats_on_email")
+
     def _url_for(self, name: str) -> str:
         url = reverse(name)
         return f"{url}?{urlencode(self.parameters)}" if self.parameters else url

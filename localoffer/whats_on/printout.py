@@ -73,7 +73,7 @@ def _present_activity(sessions: list[ListingSession], access: VenueAccess) -> Pr
     for details in sorted(days, key=lambda details: details.is_cancelled):
         when = f"{_describe_days(days[details])}, {details.hours}"
         where = "" if only_venue else details.where
-        facts = _join_sentences([where, details.ages, details.cost, details.note])
+        facts = join_sentences([where, details.ages, details.cost, details.note])
         lines.append(PrintedDates(when, facts, details.is_cancelled))
 
     first = sessions[0]
@@ -85,7 +85,7 @@ def _present_activity(sessions: list[ListingSession], access: VenueAccess) -> Pr
         notices.append(f"Check before you go: {', '.join(unknown)}")
     if any(session.is_public_holiday for session in sessions):
         notices.append("Call before you go on a public holiday")
-    contact = _join_sentences(session.contact for session in sessions)
+    contact = join_sentences(session.contact for session in sessions)
     return PrintedActivity(
         title=first.title,
         href=first.href,
@@ -93,7 +93,7 @@ def _present_activity(sessions: list[ListingSession], access: VenueAccess) -> Pr
         must_wait=first.is_full or first.has_waiting_list,
         venue=only_venue,
         dates=tuple(lines),
-        notices=_join_sentences(notices),
+        notices=join_sentences(notices),
         contact=contact,
     )
 
@@ -123,6 +123,6 @@ def _describe_days(days: Iterable[date]) -> str:
     return join_with_and(parts)
 
 
-def _join_sentences(texts: Iterable[str]) -> str:
+def join_sentences(texts: Iterable[str]) -> str:
     """Join the texts that are not empty, each once."""
     return ". ".join(dict.fromkeys(text.rstrip(".") for text in texts if text))

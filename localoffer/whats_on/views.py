@@ -32,8 +32,14 @@ def whats_on(request: HttpRequest) -> HttpResponse:
     if request.GET.get("print") == "yes":
         return _render_printout(request, parsed)
     page = build_whats_on_page(parsed, now=dates.now(), calendar=school_calendar(), breaks=breaks)
-    context = {"results": page, "parsed": parsed, "today": dates.today()}
+    context = {"results": page, "parsed": parsed, "today": dates.today(), "is_staff": _is_staff(request)}
     return render(request, "localoffer/whats_on/index.html", context)
+
+
+def _is_staff(request: HttpRequest) -> bool:
+    """The page cache is bypassed for any request with a session cookie, so only those may depend on the user."""
+    has_session = settings.SESSION_COOKIE_NAME in request.COOKIES
+    return has_session and request.user.has_perm("wagtailadmin.access_admin")
 
 
 def _render_printout(request: HttpRequest, parsed: ParsedSelection) -> HttpResponse:

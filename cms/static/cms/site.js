@@ -41,6 +41,6 @@ function carryFilters(previous) {
   }
 }
 
-// The link to a place may carry the chosen day, which is not one of these filters.
-const hasOwnFilters = location.search.replace(/^\?day=[\d-]+$/, "") || document.getElementById("filters");
+// The link to a listing may carry the chosen day or session, which is not one of these filters.
+const hasOwnFilters = location.search.replace(/^\?(day|session)=[\w-]+$/, "") || document.getElementById("filters");
 if (!hasOwnFilters && document.referrer && takesFilters(new URL(document.referrer))) carryFilters(new URL(document.referrer));

@@ -36,7 +36,6 @@ from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
 from localoffer.models import Kind, LocationType, Service, ServiceAtLocation
 from localoffer.privacy.masking import masked
 from localoffer.schedules.occurrences import SchoolCalendar, last_day
-from localoffer.schedules.opening_hours import get_session_timetable
 from localoffer.schedules.timetable import Cancellation, get_cancellations, get_timetable
 
 DATES_SHOWN_FIRST = 3
@@ -164,7 +163,7 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
     places = [venue for venue in service.places.all() if venue.location.location_type == LocationType.PHYSICAL]
     times = get_timetable(service)
     has_stopped = service.is_closed or service.has_ended
-    sessions = () if has_stopped else present_sessions(get_session_timetable(service), now, calendar)
+    sessions = () if has_stopped else present_sessions(service, now, calendar)
     # Details of physical venues are shown under each venue, and all others with the listing.
     other_places = [venue for venue in service.places.all() if venue not in places]
     parts: list[Service | ServiceAtLocation] = [service, *other_places]

@@ -1,12 +1,12 @@
 """A listing's regular times and upcoming sessions."""
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime, time
 
 from localoffer.listings.cards import SCHOOL_DATES
 from localoffer.listings.presenters.text import without_repeats
-from localoffer.models import Schedule, Service
+from localoffer.models import Location, Schedule, Service
 from localoffer.schedules.day_runs import join_day_runs
 from localoffer.schedules.descriptions import (
     describe_missing_terms,
@@ -18,8 +18,10 @@ from localoffer.schedules.descriptions import (
 )
 from localoffer.schedules.occurrences import SchoolCalendar, find_first_omitted_day, get_horizon, occurrences_of
 from localoffer.schedules.opening_hours import get_session_timetable
+from localoffer.schedules.session_keys import SessionKey, make_venue_checksum
 from localoffer.schedules.session_notes import get_full_description, get_unsure_words
 from localoffer.schedules.timetable import Cancellation
+from search.lib import dates
 from signpost.caching.expiry import has_passed
 from signpost.dates import format_hours, format_time
 
@@ -46,6 +48,7 @@ class Session:
 
     starts: datetime
     ends: datetime | None
+    key: SessionKey = field(compare=False)  # sessions that read the same are listed once
     place: str = ""
     is_public_holiday: bool = False
     doubt: str = ""
@@ -62,6 +65,7 @@ class ListedDate:
     is_public_holiday: bool = False
     is_cancelled: bool = False
     doubt: str = ""
+    list_id: str = ""  # empty if it cannot be added to My list
 
 
 def list_dates(sessions: Sequence[Session], cancellations: Iterable[Cancellation]) -> tuple[ListedDate, ...]:
@@ -80,9 +84,9 @@ def _list_session(session: Session) -> ListedDate:
     opens = session.starts.time()
     closes = session.ends.time() if session.ends else None
     hours = format_hours(opens, closes)
-    return ListedDate(
-        session.starts.date(), opens, hours, session.place, session.is_public_holiday, doubt=session.doubt
-    )
+    list_id = str(session.key) if session.key.can_be_saved(dates.today()) else ""
+    day = session.starts.date()
+    return ListedDate(day, opens, hours, session.place, session.is_public_holiday, doubt=session.doubt, list_id=list_id)
 
 
 def _list_cancellation(cancellation: Cancellation) -> ListedDate:
@@ -126,22 +130,29 @@ def _present_time(schedule: Schedule, today: date) -> Time:
     return presented
 
 
-def present_sessions(
-    timetable: Iterable[tuple[Schedule, str]], now: datetime, calendar: SchoolCalendar
-) -> tuple[Session, ...]:
+def present_sessions(service: Service, now: datetime, calendar: SchoolCalendar) -> tuple[Session, ...]:
     """Return upcoming sessions at all venues, in date order."""
-    timetable = list(timetable)
+    timetable = get_session_timetable(service)
     days = get_horizon((schedule for schedule, _ in timetable), now.date())
     sessions = set()
     for schedule, place in timetable:
+        checksum = make_venue_checksum(_get_locations(service, schedule))
         for occurrence in occurrences_of(schedule, on=now.date(), calendar=calendar, days=days):
             if has_passed(occurrence.ends or occurrence.starts, now):
                 continue
             day = occurrence.starts.date()
             is_public_holiday = calendar.is_public_holiday(day)
             doubt = "" if calendar.is_certain(schedule.season, day) else SCHOOL_DATES
-            sessions.add(Session(occurrence.starts, occurrence.ends, place, is_public_holiday, doubt))
+            key = SessionKey.for_session(service.pk, occurrence.starts, occurrence.ends, checksum)
+            sessions.add(Session(occurrence.starts, occurrence.ends, key, place, is_public_holiday, doubt))
     return tuple(sorted(sessions, key=lambda session: (session.starts, session.place)))
+
+
+def _get_locations(service: Service, schedule: Schedule) -> list[Location]:
+    """Return the schedule's own venue, or else all of the listing's."""
+    if schedule.is_online:
+        return []
+    return [place.location for place in service.places.all() if schedule.service_at_location_id in (None, place.pk)]
 
 
 def present_term_dates_notice(service: Service, today: date, calendar: SchoolCalendar) -> str:

@@ -38,10 +38,11 @@ async function applyFilters(form, isSubmitted) {
   controller.abort();
   controller = new AbortController();
   const filledFields = [...new FormData(form)].filter(([, value]) => value);
-  const url = `${form.action}?${new URLSearchParams(filledFields)}`;
+  let url = `${form.action}?${new URLSearchParams(filledFields)}`;
   try {
     const response = await fetch(url, { signal: controller.signal });
     if (!response.ok) throw new Error(response.statusText);
+    url = response.url; // search redirects, to drop the fields that only repeat the query
     replaceContent(new DOMParser().parseFromString(await response.text(), "text/html"), isSubmitted);
   } catch (error) {
     if (error.name !== "AbortError") location.assign(url); // let the browser show what went wrong

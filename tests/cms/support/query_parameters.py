@@ -4,7 +4,7 @@ from governance.decisions.public.decision_list import FILTERS
 from localoffer.search.carried import CARRIED
 
 SEARCH = ("q", "near", "miles", "age", "need", "topic", "kind", "day", "time", "cost", "access", "sort", "page", "without",
-          "literal", "about", "told", "language", "delivery", "season")  # fmt: skip
+          "literal", "about", "prefilled", "told", "language", "delivery", "season")  # fmt: skip
 WHATS_ON = ("from", "to", "when", "groups", "page", "print", "need", *CARRIED)
 ORUK = ("page", "per_page", "search", "format", "full", "full_service", "minimal", "modified_after", "taxonomy_term_id",
         "taxonomy_id", "parent_id", "top_only", "organization_id", "minimum_age", "maximum_age", "start_time", "end_time",

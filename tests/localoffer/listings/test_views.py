@@ -100,7 +100,7 @@ def folds(soup: Any) -> dict[str, str]:
 
 
 def later_dates(soup: Any) -> list[str]:
-    return [text(line) for line in soup.select(".listing__dates li")]
+    return [text(line) for line in soup.select(".listing__dates li > :first-child")]
 
 
 def contact_text(soup: Any) -> str:

@@ -71,6 +71,55 @@ def test_the_pages_have_the_same_fields_and_places_start_with_day_and_indoors(cl
         assert in_view.count(indoors) == 1
 
 
+def read_filter_form(soup):
+    """Return what a browser would send."""
+    sent = {}
+    for field in soup.select("#filters input:not([type=checkbox]), #filters [checked], #filters [selected]"):
+        if field.get("value"):
+            sent.setdefault(field.get("name") or field.parent["name"], []).append(field["value"])
+    return sent
+
+
+def get_chips(soup):
+    return [text(chip)[len("Remove: ") : -2] for chip in soup.select(".results-chosen a")]
+
+
+@pytest.mark.parametrize(
+    ("query", "shown"),
+    [
+        ("maze for a 9 year old", {"age": ["9"]}),
+        ("maze for teenagers", {"age": ["13-18"]}),
+        ("maze for autism at weekends", {"need": ["autism"], "day": ["saturday", "sunday"]}),
+        ("free maze with wheelchair access for 7 and 13 year olds within 5 miles of cv61aa", FAMILY),
+    ],
+)
+def test_the_form_shows_what_the_query_said_and_sending_it_back_changes_nothing(client, mazes, query, shown):
+    form = read_filter_form(page(client, q=query))
+
+    assert form == shown | {"q": [query], "prefilled": ["1"]}
+    assert client.get(SEARCH, form).url == f"{SEARCH}?{urlencode({'q': query})}"
+
+
+@pytest.mark.parametrize(
+    ("changed", "chips"),
+    [
+        ({"age": [""]}, ["Free", "Saturday"]),
+        ({"age": ["12"]}, ["Free", "Saturday", "Age 12"]),
+        ({"cost": []}, ["Age 9", "Saturday"]),
+        ({"day": ["saturday", "sunday"]}, ["Free", "Age 9", "Saturday", "Sunday"]),
+    ],
+)
+def test_a_changed_field_replaces_what_the_query_said(client, mazes, changed, chips):
+    form = read_filter_form(page(client, q="free maze for a 9 year old on saturday, not football"))
+
+    soup = page(client, **form | changed)
+
+    assert sorted(get_chips(soup)) == sorted([*chips, "Not football"])
+    assert {name: read_filter_form(soup).get(name, []) for name in changed} == {
+        name: list(filter(None, values)) for name, values in changed.items()
+    }
+
+
 def test_the_other_facilities_are_folded_until_one_is_chosen(client, mazes):
     assert not page(client, PLACES, access="step_free").select_one("#facet-access").has_attr("open")
     assert page(client, PLACES, access="hoist").select_one("#facet-access[open] #filter-access-hoist[checked]")

@@ -264,7 +264,7 @@ def test_crisis_listing_has_exit_button_and_no_offline_copy(client: Client) -> N
 def test_one_off_event_shows_its_date(client: Client, address: str) -> None:
     day = date(2026, 12, 5)
     Schedule.objects.filter(opens_at="10:00").update(freq="", byday="", valid_from=day, valid_to=day)
-    press_button(client, "add", get_listing_id("Saturday swimming"))
+    client.cookies[COOKIE] = get_listing_id("Saturday swimming")  # saved before it became a one-off
 
     assert "Saturday 5 December, 10am to midday" in text(page(client, address).main)
 
