@@ -1,6 +1,7 @@
 """A listing's card says the same on search, Places to go, What's on, the home page and My list."""
 
 from datetime import datetime
+from uuid import uuid4
 
 import pytest
 from django.urls import reverse
@@ -14,6 +15,7 @@ from localoffer.listings.presenters.venue_names import describe_venue
 from localoffer.listings.sessions import ListingSession
 from localoffer.models import AccessFact, Booking, Location, Schedule, Service
 from localoffer.schedules.occurrences import LONDON
+from localoffer.schedules.session_keys import SessionKey
 from tests.localoffer.shortlist.support import MY_LIST, get_listing_id, press_button
 from tests.localoffer.support.council import SEARCH, access_term, at, club, key, page, text
 from tests.localoffer.support.feeds import a_service
@@ -187,7 +189,9 @@ def test_nobody_is_told_to_turn_up_to_a_full_session():
 
 
 def test_a_cancelled_session_says_only_that():
-    card = present_session(a_session(booking=Booking.BOOK_FIRST, is_cancelled=True, key="saturday"))
+    key = SessionKey.for_session(uuid4(), a_session().starts, None, "ab12")
+
+    card = present_session(a_session(booking=Booking.BOOK_FIRST, is_cancelled=True, key=key))
 
     assert (card.is_cancelled, card.tags, card.list_id) == (True, (Tag("Cancelled", "red"),), "")
 

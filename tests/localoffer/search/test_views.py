@@ -464,7 +464,7 @@ def test_card_shows_key_details(client):
     card = page(client, q="saturday").select_one(".card")
 
     content = text(card)
-    assert card.select_one("a")["href"] == "/local-offer/services/saturday-swimming/"
+    assert card.select_one("a")["href"] == "/local-offer/services/saturday-swimming/?session=20261128T10001200_2762"
     for expected in (
         "Activity",
         "Swimming for disabled children.",

@@ -115,8 +115,10 @@ def test_a_session_opened_from_search_or_an_old_address_keeps_its_day(client):
     rebuild()
     href = find_card(page(client, SEARCH, q="songs february half term"), "Rhyme Rascals").a["href"]
     listing = Service.objects.get(name="Rhyme Rascals")
-    listing.slug = "rascals"
+    listing.name = "Singing Rascals"
+    listing.slug = ""
     listing.save()
+    assert client.get(href).status_code == 301
 
     assert "Your chosen day: Tuesday 16 February" in text(page(client, href).main)
 
@@ -124,7 +126,7 @@ def test_a_session_opened_from_search_or_an_old_address_keeps_its_day(client):
 @pytest.mark.parametrize(
     ("change", "said", "saved"),
     [
-        ({"opens_at": "09:00"}, "9am to 11am, Quillon Library, CV6. The time has changed", "DTSTART:20270216T090000Z"),
+        ({"opens_at": "09:00"}, "The time has changed. You chose 10am to 11am", "DTSTART:20270216T090000Z"),
         ({"except_dates": ["2027-02-16"]}, "This session is cancelled", "BEGIN:VTIMEZONE"),
         ({"byday": "WE"}, "This is no longer listed for this day", "BEGIN:VTIMEZONE"),
     ],
