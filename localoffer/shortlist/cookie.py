@@ -5,6 +5,7 @@ HttpOnly, so that an injected script cannot read a child's interests. It is also
 """
 
 import re
+from binascii import crc32
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -95,6 +96,11 @@ class MyList:
     @property
     def text(self) -> str:
         return ".".join([*(pk.hex for pk in self.ids), *map(str, self.sessions)])
+
+    @property
+    def checksum(self) -> str:
+        """A short value that tells a page whether the list has changed since it was drawn."""
+        return f"{crc32(self.text.encode()):08x}"
 
     @property
     def calendar_href(self) -> str:

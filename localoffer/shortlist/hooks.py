@@ -11,6 +11,7 @@ site.public_urls.add(
     path("my-list/remove/", views.remove, name="my-list-remove"),
     path("my-list/forget/", views.forget, name="my-list-forget"),
     path("my-list/calendar.ics", views.calendar, name="my-list-calendar"),
+    path("my-list/checksum/", views.checksum, name="my-list-checksum"),
     path("my-list/offline/", views.offline, name="my-list-offline"),
     path("my-list/worker.js", views.worker, name="my-list-worker"),
 )

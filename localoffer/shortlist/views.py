@@ -64,6 +64,12 @@ def offline(request: HttpRequest) -> HttpResponse:
 
 
 @require_safe
+@never_cache
+def checksum(request: HttpRequest) -> HttpResponse:
+    return HttpResponse(list_of(request).checksum, content_type="text/plain")
+
+
+@require_safe
 def worker(request: HttpRequest) -> HttpResponse:
     """Serve the service worker. It needs its own URL because its scope is limited to the paths below it."""
     context = {"kept_for": MAX_AGE // timedelta(milliseconds=1)}

@@ -59,6 +59,18 @@ if (printList) {
   printList.querySelector("button").addEventListener("click", () => window.print());
 }
 
+// The Back button shows a page as it was, so its buttons would not show what has been saved since.
+async function reloadIfListChanged() {
+  const response = await fetch(`${MY_LIST}checksum/`);
+  const drawnWith = document.querySelector("[data-my-list]").dataset.myList;
+  if (response.ok && (await response.text()) !== drawnWith) location.reload();
+}
+
+addEventListener("pageshow", (event) => {
+  const isRestored = event.persisted || performance.getEntriesByType("navigation")[0]?.type === "back_forward";
+  if (isRestored && document.querySelector(".my-list-button")) reloadIfListChanged().catch(() => {}); // offline
+});
+
 // After changing the list, the user is redirected to that listing's fragment.
 const isChanged = /^#(added|list)-/.test(location.hash);
 if ((isChanged || location.origin + location.pathname === MY_LIST) && "serviceWorker" in navigator && "caches" in window) {

@@ -10,7 +10,7 @@ MY_LIST = "/local-offer/my-list/"
 
 def open_my_list(page: Page, site: str) -> None:
     page.goto(site + SWIM)
-    page.get_by_role("button", name="to My list").click()
+    page.locator(".listing__actions").get_by_role("button", name="to My list").click()
     page.get_by_role("link", name="See my list").click()
 
 
@@ -20,6 +20,17 @@ def test_two_results_fit_a_phone(live_demonstration, phone):
     first, second, *_ = phone.locator(".card").evaluate_all("cards => cards.map(card => card.offsetHeight)")
 
     assert first + second <= 640
+
+
+def test_going_back_shows_what_was_saved_on_the_listings_page(live_demonstration, phone):
+    phone.goto(f"{live_demonstration}/local-offer/whats-on/?when=tomorrow")
+    phone.locator(".card:not(.card--cancelled) .card__title a").first.click()
+    phone.locator(".listing__actions").get_by_role("button", name="to My list").click()
+    expect(phone.get_by_role("link", name="See my list")).to_be_visible()
+
+    phone.evaluate("history.go(-2)")
+
+    expect(phone.locator("#whats-on").get_by_role("button", name="On my list")).to_be_visible()
 
 
 def test_share_opens_the_phones_share_sheet(live_demonstration, phone):

@@ -27,7 +27,7 @@ def wait_until_cached(page: Page, *paths: str) -> None:
 
 def save(page: Page, site: str) -> None:
     page.goto(site + SWIM)
-    page.get_by_role("button", name="to My list").click()
+    page.locator(".listing__actions").get_by_role("button", name="to My list").click()
     expect(page.get_by_role("link", name="See my list")).to_be_visible()
     style = page.locator("link[rel=stylesheet]").get_attribute("href")
     wait_until_cached(page, MY_LIST, style or "")

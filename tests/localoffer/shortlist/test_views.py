@@ -35,6 +35,17 @@ def test_added_listings_are_listed_and_counted(client: Client) -> None:
     assert text(soup.select_one(f'header a[href="{MY_LIST}"]')) == "My list (2)"
 
 
+def test_a_page_can_tell_that_the_list_has_changed_since_it_was_drawn(client: Client) -> None:
+    drawn_with = page(client, LISTING).select_one("[data-my-list]")["data-my-list"]
+    assert client.get(f"{MY_LIST}checksum/").text == drawn_with
+
+    press_button(client, "add", get_listing_id("Sleep clinic"))
+
+    response = client.get(f"{MY_LIST}checksum/")
+    assert response.text != drawn_with
+    assert "no-store" in response["Cache-Control"]
+
+
 def test_cookie_attributes(client: Client, settings) -> None:
     settings.IS_HTTPS = True
 
