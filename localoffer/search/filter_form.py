@@ -1,18 +1,24 @@
 """The filter fields and chips that search, What's on and Places to go share."""
 
+from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
+
+from django.http import QueryDict
 
 from localoffer.listings.presenters.badges import MAIN_ACCESS
 from localoffer.models.locations import INDOORS
 from localoffer.search.changes import DISTANCES, within
-from localoffer.search.query_string import QueryString
-from localoffer.search.understood import get_understood_values
+from localoffer.search.query_string import QueryString, select_parameters
 from search import registry
+from search.documents import CONJUNCTIVE_FACETS, FACETS
+from search.parser import Part
 from search.pipeline.ages import format_age, format_ages
-from search.pipeline.parameters import SearchParameters
+from search.pipeline.parameters import SearchParameters, read_parameters
 
 SHARED_FACETS = ("cost", "access")
+# The hidden field of a filter form that shows something from the query.
+PREFILLED = ("prefilled", "1")
 # The number of results for each code, by facet.
 Counts = Mapping[str, Mapping[str, int]]
 
@@ -173,3 +179,72 @@ def _is_offered(choice: Choice) -> bool:
 
 def _has_selection(choices: Collection[Choice]) -> bool:
     return any(choice.selected for choice in choices)
+
+
+def get_understood_values(asked: SearchParameters) -> dict[str, list[str]]:
+    """Return the text or the ticked codes that the query gives each field of the form."""
+    values: dict[str, list[str]] = defaultdict(list)
+    for part in filter(_has_field, asked.understood):
+        if part.filter in FACETS:
+            values[part.filter] += _list_codes(part)
+        elif part.filter != "age":
+            values[part.filter] = [part.value]
+    if ages := _format_ages(asked):
+        values["age"] = [ages]
+    return dict(values)
+
+
+def read_prefilled_form(parameters: QueryDict) -> QueryDict:
+    """Drop the fields that only repeat the query. A field that was changed replaces the query's filters.
+
+    A filter in a query allows partial matches and one in the form does not, so an untouched field must not be kept.
+    """
+    if PREFILLED[0] not in parameters:
+        return parameters
+    fitted = parameters.copy()
+    del fitted[PREFILLED[0]]
+    query = read_parameters(select_parameters(fitted, ("q", "literal", "without")), count_only=True)
+    changed = set()
+    for name, understood in get_understood_values(query).items():
+        if set(fitted.getlist(name)) == set(understood):
+            del fitted[name]
+        else:
+            changed.add(name)
+    for part in read_parameters(fitted, count_only=True).understood:
+        if part.filter in changed and _has_field(part):
+            fitted.appendlist("without", part.key)
+    return fitted
+
+
+def _has_field(part: Part) -> bool:
+    if part.filter in FACETS:
+        return bool(_list_codes(part))
+    return part.filter in ("near", "miles", "age")
+
+
+def _list_codes(part: Part) -> list[str]:
+    """Return the checkboxes to tick. "Not Sundays" has none, nor has a need that any of several facilities meets."""
+    preference = part.preference
+    if preference is None or preference.refused:
+        return []
+    if part.filter in CONJUNCTIVE_FACETS and len(preference.codes) > 1:
+        return []
+    known = {term.code for term in registry.vocabulary(part.filter)}
+    return [code for code in (part.value, *part.also) if code in known]
+
+
+def _format_ages(asked: SearchParameters) -> str:
+    """Return text for the age box, which takes several exact ages or one range, such as "13-18"."""
+    exact = []
+    ranges = []
+    for part in asked.understood:
+        if part.preference is None or part.preference.ages is None:
+            continue
+        lowest, highest = part.preference.ages
+        if lowest == highest:
+            exact.append(lowest)
+        else:
+            ranges.append(part.value)
+    if exact:
+        return format_ages((*asked.request.ages, *exact))
+    return ranges[0] if len(ranges) == 1 and not asked.age else ""

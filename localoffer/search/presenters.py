@@ -22,10 +22,17 @@ from localoffer.search.cards import Card, add_session_keys, build_card, describe
 from localoffer.search.carried import Parameters, get_carried
 from localoffer.search.changes import WiderRadius, find_wider_radius, suggest_changes
 from localoffer.search.controls import build_facets, build_filter_chips, build_sort_links
-from localoffer.search.filter_form import SHARED_FACETS, Chip, Facet, FilterForm, build_filter_form
+from localoffer.search.filter_form import (
+    PREFILLED,
+    SHARED_FACETS,
+    Chip,
+    Facet,
+    FilterForm,
+    build_filter_form,
+    get_understood_values,
+)
 from localoffer.search.query_string import QueryString, SearchLink, without_postcodes
 from localoffer.search.unconfirmed import Unconfirmed
-from localoffer.search.understood import PREFILLED, get_understood_values
 from search import registry
 from search.crisis.contact_choice import Contact
 from search.crisis.panel import Urgent

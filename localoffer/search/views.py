@@ -17,11 +17,11 @@ from localoffer.search.answers.waits import find_wait_answer
 from localoffer.search.carried import carry_to_new_query
 from localoffer.search.contacts import render_contacts
 from localoffer.search.feeds import render_feed
+from localoffer.search.filter_form import read_prefilled_form
 from localoffer.search.openapi import build_description
 from localoffer.search.presenters import build_results
 from localoffer.search.query_string import QueryString
 from localoffer.search.unconfirmed import find_unconfirmed
-from localoffer.search.understood import read_prefilled_form
 from localoffer.usage.searches import note_search
 from search.documents import HAPPENING, PLACE
 from search.lib import dates

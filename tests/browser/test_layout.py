@@ -27,6 +27,7 @@ NOT_PAGES = {
     # Files.
     "governance:review-file",
     "governance:scrutiny-attachment",
+    "localoffer:my-list-checksum",
     "localoffer:service-thumbnail",
     "mfa_download_recovery_codes",
     # Forms are sent to these.

@@ -244,7 +244,7 @@ def test_my_list_works_without_javascript(live_demonstration, open_page, size):
 
 def test_my_list_is_accessible(live_demonstration, desktop):
     desktop.goto(live_demonstration + LISTING)
-    desktop.get_by_role("button", name="My list").click()
+    desktop.locator(".listing__actions").get_by_role("button", name="My list").click()
     desktop.get_by_role("link", name="See my list").click()
     expect(desktop.locator("h1")).to_have_text("My list")
 
