@@ -43,6 +43,8 @@ class SessionKey(NamedTuple):
 
     def can_be_saved(self, today: date) -> bool:
         """Return whether it is neither past nor too far ahead for a cookie to keep."""
+        if (self.starts.date() - today).days > _MAX_DAYS_AHEAD:
+            return False  # its last day may be beyond the calendar's end
         return 0 <= (self.last_day - today).days <= _MAX_DAYS_AHEAD
 
     @property

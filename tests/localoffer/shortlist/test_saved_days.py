@@ -141,7 +141,10 @@ def test_an_old_link_says_what_became_of_its_session(client, change, said, saved
     assert saved in read_saved_calendar(client, own_page)
 
 
-@pytest.mark.parametrize("session", ["", "soon", "20200107T10001100_ab12", "20270230T1000_ab12", "20270216T0000_visit"])
+@pytest.mark.parametrize(
+    "session",
+    ["", "soon", "20200107T10001100_ab12", "20270230T1000_ab12", "99991231T23000100_ab12", "20270216T0000_visit"],
+)
 def test_a_past_or_impossible_session_is_ignored(client, session):
     href = open_half_term_session(client).partition("?")[0]
 
