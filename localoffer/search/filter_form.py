@@ -1,17 +1,24 @@
 """The filter fields and chips that search, What's on and Places to go share."""
 
+from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
+
+from django.http import QueryDict
 
 from localoffer.listings.presenters.badges import MAIN_ACCESS
 from localoffer.models.locations import INDOORS
 from localoffer.search.changes import DISTANCES, within
-from localoffer.search.query_string import QueryString
+from localoffer.search.query_string import QueryString, select_parameters
 from search import registry
+from search.documents import CONJUNCTIVE_FACETS, FACETS
+from search.parser import Part
 from search.pipeline.ages import format_age, format_ages
-from search.pipeline.parameters import SearchParameters
+from search.pipeline.parameters import SearchParameters, read_parameters
 
 SHARED_FACETS = ("cost", "access")
+# The hidden field of a filter form that shows something from the query.
+PREFILLED = ("prefilled", "1")
 # The number of results for each code, by facet.
 Counts = Mapping[str, Mapping[str, int]]
 
@@ -39,7 +46,7 @@ class Facet:
 
 @dataclass(frozen=True, slots=True)
 class FilterForm:
-    """The shared fields. `near` and `age` are as typed, and `errors` has a message for each that is wrong."""
+    """The shared fields. `near` and `age` are as typed here or in the query. `errors` says which are wrong."""
 
     near: str
     miles: str
@@ -75,18 +82,21 @@ def build_filter_form(asked: SearchParameters, counts: Counts | None = None) -> 
     The costs and main facilities are always offered. With `counts`, another facility needs a result or to be ticked.
     """
     request = asked.request
-    costs = _list_choices("cost", request.filters.get("cost", ()), counts)
-    access = _list_choices("access", request.filters.get("access", ()), counts)
+    understood = get_understood_values(asked)
+    costs = _list_choices("cost", _get_ticked("cost", asked), counts)
+    access = _list_choices("access", _get_ticked("access", asked), counts)
     main = tuple(choice for choice in access if choice.code in MAIN_ACCESS)
     indoors = tuple(choice for choice in access if choice.code == INDOORS)
     others = tuple(choice for choice in access if choice not in main + indoors and _is_offered(choice))
-    miles = "" if request.miles is None else f"{request.miles:g}"
+    [near] = understood.get("near", [asked.near])
+    [age] = understood.get("age", [asked.age])
+    miles = request.miles or request.radius
     return FilterForm(
-        near=asked.near,
-        miles=miles,
-        age=asked.age,
+        near=near,
+        miles="" if miles is None else f"{miles:g}",
+        age=age,
         errors=_get_field_errors(asked),
-        distances=_list_distances(request.miles),
+        distances=_list_distances(miles),
         cost=Facet("cost", "Cost", costs, is_open=True),
         facilities=Facet("access", "Facilities you need", main, is_open=True),
         more_facilities=Facet("access", "More facilities", others, is_open=_has_selection(others)),
@@ -96,7 +106,7 @@ def build_filter_form(asked: SearchParameters, counts: Counts | None = None) -> 
 
 def build_facet(name: str, title: str, asked: SearchParameters, counts: Counts | None = None) -> Facet:
     """Return one of a page's own facets, folded unless it is in use."""
-    choices = _list_choices(name, asked.request.filters.get(name, ()), counts)
+    choices = _list_choices(name, _get_ticked(name, asked), counts)
     offered = tuple(filter(_is_offered, choices))
     return Facet(name, title, offered, is_open=_has_selection(offered))
 
@@ -124,6 +134,10 @@ def iter_chips(asked: SearchParameters, query_string: QueryString, own_facets: C
 def name_code(code: str) -> str:
     """Return a readable form of a code that has no term."""
     return code.replace("_", " ").replace("-", " ").capitalize()
+
+
+def _get_ticked(facet: str, asked: SearchParameters) -> tuple[str, ...]:
+    return (*asked.request.filters.get(facet, ()), *get_understood_values(asked).get(facet, ()))
 
 
 def _get_field_errors(asked: SearchParameters) -> dict[str, str]:
@@ -165,3 +179,72 @@ def _is_offered(choice: Choice) -> bool:
 
 def _has_selection(choices: Collection[Choice]) -> bool:
     return any(choice.selected for choice in choices)
+
+
+def get_understood_values(asked: SearchParameters) -> dict[str, list[str]]:
+    """Return the text or the ticked codes that the query gives each field of the form."""
+    values: dict[str, list[str]] = defaultdict(list)
+    for part in filter(_has_field, asked.understood):
+        if part.filter in FACETS:
+            values[part.filter] += _list_codes(part)
+        elif part.filter != "age":
+            values[part.filter] = [part.value]
+    if ages := _format_ages(asked):
+        values["age"] = [ages]
+    return dict(values)
+
+
+def read_prefilled_form(parameters: QueryDict) -> QueryDict:
+    """Drop the fields that only repeat the query. A field that was changed replaces the query's filters.
+
+    A filter in a query allows partial matches and one in the form does not, so an untouched field must not be kept.
+    """
+    if PREFILLED[0] not in parameters:
+        return parameters
+    fitted = parameters.copy()
+    del fitted[PREFILLED[0]]
+    query = read_parameters(select_parameters(fitted, ("q", "literal", "without")), count_only=True)
+    changed = set()
+    for name, understood in get_understood_values(query).items():
+        if set(fitted.getlist(name)) == set(understood):
+            del fitted[name]
+        else:
+            changed.add(name)
+    for part in read_parameters(fitted, count_only=True).understood:
+        if part.filter in changed and _has_field(part):
+            fitted.appendlist("without", part.key)
+    return fitted
+
+
+def _has_field(part: Part) -> bool:
+    if part.filter in FACETS:
+        return bool(_list_codes(part))
+    return part.filter in ("near", "miles", "age")
+
+
+def _list_codes(part: Part) -> list[str]:
+    """Return the checkboxes to tick. "Not Sundays" has none, nor has a need that any of several facilities meets."""
+    preference = part.preference
+    if preference is None or preference.refused:
+        return []
+    if part.filter in CONJUNCTIVE_FACETS and len(preference.codes) > 1:
+        return []
+    known = {term.code for term in registry.vocabulary(part.filter)}
+    return [code for code in (part.value, *part.also) if code in known]
+
+
+def _format_ages(asked: SearchParameters) -> str:
+    """Return text for the age box, which takes several exact ages or one range, such as "13-18"."""
+    exact = []
+    ranges = []
+    for part in asked.understood:
+        if part.preference is None or part.preference.ages is None:
+            continue
+        lowest, highest = part.preference.ages
+        if lowest == highest:
+            exact.append(lowest)
+        else:
+            ranges.append(part.value)
+    if exact:
+        return format_ages((*asked.request.ages, *exact))
+    return ranges[0] if len(ranges) == 1 and not asked.age else ""

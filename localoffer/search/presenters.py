@@ -22,7 +22,15 @@ from localoffer.search.cards import Card, add_session_keys, build_card, describe
 from localoffer.search.carried import Parameters, get_carried
 from localoffer.search.changes import WiderRadius, find_wider_radius, suggest_changes
 from localoffer.search.controls import build_facets, build_filter_chips, build_sort_links
-from localoffer.search.filter_form import SHARED_FACETS, Chip, Facet, FilterForm, build_filter_form
+from localoffer.search.filter_form import (
+    PREFILLED,
+    SHARED_FACETS,
+    Chip,
+    Facet,
+    FilterForm,
+    build_filter_form,
+    get_understood_values,
+)
 from localoffer.search.query_string import QueryString, SearchLink, without_postcodes
 from localoffer.search.unconfirmed import Unconfirmed
 from search import registry
@@ -192,7 +200,8 @@ class Results:
         facets = (*self.form.facets, *self.facets)
         checkboxes = {(facet.name, choice.code) for facet in facets for choice in facet.choices}
         parameters = self.question.hidden("page", "near", "miles", "age")
-        return tuple(parameter for parameter in parameters if parameter not in checkboxes)
+        hidden = tuple(parameter for parameter in parameters if parameter not in checkboxes)
+        return (*hidden, PREFILLED) if get_understood_values(self.asked) else hidden
 
 
 def build_results(

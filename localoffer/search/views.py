@@ -17,6 +17,7 @@ from localoffer.search.answers.waits import find_wait_answer
 from localoffer.search.carried import carry_to_new_query
 from localoffer.search.contacts import render_contacts
 from localoffer.search.feeds import render_feed
+from localoffer.search.filter_form import read_prefilled_form
 from localoffer.search.openapi import build_description
 from localoffer.search.presenters import build_results
 from localoffer.search.query_string import QueryString
@@ -44,7 +45,7 @@ _NO_ACTIVITIES = Preference("kind", (*HAPPENING, PLACE), refused=True)
 @require_safe
 @request_cache_scope()
 def search(request: HttpRequest) -> HttpResponse:
-    parameters = drop_stale_parameters(carry_to_new_query(request.GET))
+    parameters = drop_stale_parameters(carry_to_new_query(read_prefilled_form(request.GET)))
     url = f"{request.path}?{parameters.urlencode()}"
     if parameters != request.GET and len(url) <= MAX_REDIRECT_LENGTH:
         return redirect(url)

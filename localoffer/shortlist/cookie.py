@@ -5,6 +5,7 @@ HttpOnly, so that an injected script cannot read a child's interests. It is also
 """
 
 import re
+from binascii import crc32
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -69,9 +70,10 @@ class MyList:
     def items(self) -> tuple[UUID | SessionKey, ...]:
         return (*self.ids, *self.sessions)
 
-    def contains(self, listing: str) -> bool:
-        """Return whether the list contains this ID or session key, given as a string."""
-        return any(str(item) == listing for item in self.items)
+    def find(self, list_id: str) -> list[UUID | SessionKey]:
+        """Return the item with this ID or session key, or else the saved dates of the listing with this ID."""
+        exact = [item for item in self.items if str(item) == list_id]
+        return exact or [key for key in self.sessions if str(key.service_id) == list_id]
 
     @property
     def is_full(self) -> bool:
@@ -94,6 +96,11 @@ class MyList:
     @property
     def text(self) -> str:
         return ".".join([*(pk.hex for pk in self.ids), *map(str, self.sessions)])
+
+    @property
+    def checksum(self) -> str:
+        """A short value that tells a page whether the list has changed since it was drawn."""
+        return f"{crc32(self.text.encode()):08x}"
 
     @property
     def calendar_href(self) -> str:
