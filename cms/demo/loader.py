@@ -37,6 +37,7 @@ from cms.demo.governance import (
 from cms.demo.governance import reports as board_reports
 from cms.demo.governance.plans import reform, strategy
 from cms.demo.localoffer import (
+    calendars,
     contacts,
     feedback,
     imports,
@@ -136,6 +137,7 @@ def _load_editors_work() -> None:
     feedback.load(today())
     with mute_notifications():
         providers.load(today())
+    calendars.load(today())
     imports.load_schools()
     imports.load()
     webhooks.load()

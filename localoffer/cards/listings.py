@@ -206,6 +206,8 @@ def _list_warnings(subject: Subject) -> tuple[str, ...]:
         warnings.append(f"{subject.get('when')}.")
     if subject.get("doubt") or subject.freshness == Freshness.OVERDUE:
         warnings.append(f"{FLAGGED_WARNING}.")
+    elif old_dates := subject.get("old_dates"):
+        warnings.append(f"{old_dates}.")
     return drop_blanks(*warnings)
 
 

@@ -50,6 +50,7 @@ from localoffer.models import (
     ServiceAtLocation,
 )
 from localoffer.models.services.availability import Availability
+from localoffer.schedules.calendar_dates import OUT_OF_DATE, is_out_of_date
 from localoffer.schedules.closures import describe_imminent_closures, serialize_closures
 from localoffer.schedules.day_runs import join_day_runs
 from localoffer.schedules.descriptions import describe_pattern, describe_season, future_start, is_upcoming, one_off_day
@@ -105,6 +106,7 @@ def build_card(service: Service, *, on: date) -> Mapping[str, str]:
         "diagnosis": _format_diagnosis(service),
         "plan": Plan.NEEDED.label if service.plan == Plan.NEEDED else "",
         "doubt": FLAGGED_WARNING if service.flagged_on else "",
+        "old_dates": OUT_OF_DATE if any(is_out_of_date(row, on) for row in get_schedules(service)) else "",
         "outside": format_outside_area(service),
         "remote": _format_remote_delivery(service),
         "places": format_venue_count(service),

@@ -22,6 +22,7 @@ from localoffer.models import (
     Term,
 )
 from localoffer.models.services.choices import NO_DIAGNOSIS, WITHOUT_DIAGNOSIS
+from localoffer.schedules.calendar_dates import split_dates
 from localoffer.schedules.descriptions import is_upcoming
 from localoffer.schedules.occurrences import LONGEST_EVENT, SchoolCalendar, rule_days, weekdays
 from localoffer.schedules.openings import with_implied_days
@@ -147,7 +148,8 @@ def _get_term_codes(terms: Iterable[Term]) -> frozenset[str]:
 def get_schedules(service: Service, places: Iterable[ServiceAtLocation] | None = None) -> list[Schedule]:
     """Return the listing's schedules, plus those of all its venues or only of `places`."""
     venues = service.places.all() if places is None else places
-    return [*service.schedules.all(), *(schedule for place in venues for schedule in place.schedules.all())]
+    at_venues = (schedule for place in venues for schedule in place.schedules.all())
+    return split_dates([*service.schedules.all(), *at_venues])
 
 
 def get_weekdays(running: Iterable[Schedule]) -> set[str]:

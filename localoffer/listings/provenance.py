@@ -18,6 +18,8 @@ BY_PROVIDER = "By the provider"
 DATES_CHECKED = "Dates compared with the description"
 # An answer in Check times. It lasts only while the source's words do, so it does not hold back an import.
 TIMES_CHECKED = "Times checked"
+# A nightly change of dates, which leaves the editor's approval of the calendar in force.
+CALENDAR_READ = "Dates read from the calendar"
 # An erasure rewrites the history, so its entry names the field instead of showing a change.
 ERASED_REASON = "Personal details erased"
 _ERASED_FIELD = f"{ERASED_REASON} from "
@@ -83,7 +85,7 @@ def get_manually_edited_fields(
         last[entry[pk]] = entry
         key = entry[owner]
         reason = entry["history_change_reason"]
-        if reason in (MERGED, TIMES_CHECKED) or (key, reason) in undone:
+        if reason in (MERGED, TIMES_CHECKED, CALENDAR_READ) or (key, reason) in undone:
             continue
         if entry["history_type"] == "+" and not whole:
             edited[key] = set()

@@ -27,6 +27,7 @@ from localoffer.listings.presenters.wording import describe_ages, describe_requi
 from localoffer.listings.session_filters import NO_FILTERS, SessionFilters, filter_slots
 from localoffer.models import Kind, Location, LocationType, Schedule, Service, ServiceAtLocation, ServiceTerm
 from localoffer.models.services.listing import has_schedule
+from localoffer.schedules.calendar_dates import OUT_OF_DATE, split_dates
 from localoffer.schedules.occurrences import SchoolCalendar, get_horizon
 from localoffer.schedules.school_calendar import school_breaks
 from localoffer.schedules.session_keys import SessionKey
@@ -248,6 +249,8 @@ def _describe_venues(
 def _describe_doubt(service: Service, slot: Slot) -> str:
     if service.flagged_on:
         return FLAGGED_WARNING
+    if slot.is_out_of_date:
+        return OUT_OF_DATE
     if not slot.is_certain:
         return SCHOOL_DATES
     return ""
@@ -267,7 +270,7 @@ def get_listing_sessions(service: Service, *, now: datetime, calendar: SchoolCal
     """
     first = now.date()
     listing = get_open_listings().filter(pk=service.pk)
-    last = first + timedelta(days=get_horizon(Schedule.objects.of_services(listing), first))
+    last = first + timedelta(days=get_horizon(split_dates(Schedule.objects.of_services(listing)), first))
     slots = load_slots(listing, first, last, calendar)
     return present_with_contacts(_get_upcoming(drop_opening_hours(slots), now), calendar)
 

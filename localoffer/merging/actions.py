@@ -19,6 +19,7 @@ from localoffer.merging.matching import (
 )
 from localoffer.merging.plan import MergePlan
 from localoffer.models import (
+    CalendarFeed,
     Contact,
     ListingMerge,
     Location,
@@ -53,6 +54,9 @@ def validate_merge(*, duplicate: Service, kept: Service) -> list[str]:
         )
     if duplicate.patches.waiting().exists() or kept.patches.waiting().exists():
         messages["pending_change"] = "A provider’s change to one of these listings is awaiting review. Decide it first."
+    sessions = [*get_rows(duplicate, "schedules"), *get_rows(kept, "schedules")]
+    if CalendarFeed.objects.filter(session__in=sessions).exists():
+        messages["calendar"] = "One of these listings has a calendar. Remove it first, and add it again afterwards."
     if shows_confidential_address(duplicate, of=kept) or shows_confidential_address(kept, of=duplicate):
         messages["confidential_address"] = (
             "One listing shows an address that is confidential in the other. Tick “Confidential address” on that venue first."

@@ -5,6 +5,7 @@ from localoffer.models.browse.glossary import GlossaryEntry, GlossaryPage
 from localoffer.models.browse.promotions import PromotedResult
 from localoffer.models.browse.topics import KeyGuide, KeyService, TopicIndexPage, TopicPage, YoungPeoplePage
 from localoffer.models.browse.young_people import YoungPeopleTopicPage
+from localoffer.models.calendars import CalendarFeed
 from localoffer.models.feedback import Comment, CommentState, Ground, PaperRequest, SafeguardingAlert, Theme
 from localoffer.models.imports import (
     Choice,
@@ -120,6 +121,7 @@ __all__ = [
     "Answer",
     "BankHoliday",
     "Booking",
+    "CalendarFeed",
     "CallReason",
     "Carer",
     "ChangeKind",

@@ -122,6 +122,10 @@ class Schedule(TimeChecked, Part):
     purpose = models.CharField(
         "opening hours or a session", max_length=20, choices=Purpose, blank=True, default="", db_default=""
     )
+    # Each has a `day`, `opens`, `closes` and `is_cancelled`. With these, the days and times above are only a summary
+    # for database filters: read the session through `schedules.calendar_dates`.
+    calendar_dates = models.JSONField(default=list, blank=True, editable=False)
+    calendar_read_on = models.DateField(null=True, blank=True, editable=False)
 
     objects = ScheduleQuerySet.as_manager()
     history = History()
@@ -186,6 +190,10 @@ class Schedule(TimeChecked, Part):
     @property
     def _first_day(self) -> date | None:
         return self.dtstart or self.valid_from
+
+    @property
+    def follows_calendar(self) -> bool:
+        return self.calendar_read_on is not None
 
     @property
     def is_one_off(self) -> bool:

@@ -30,6 +30,7 @@ from localoffer.oruk.last_modified import format_utc, last_changes
 from localoffer.oruk.selectors import organizations
 from localoffer.oruk.send_text import append_generated_text, describe_access, describe_schedule
 from localoffer.privacy.masking import get_text_masker, masked, masked_organization
+from localoffer.schedules.calendar_dates import split_dates
 from localoffer.schedules.details import join_costs, list_costs
 from localoffer.schedules.session_notes import get_full_texts
 from localoffer.schedules.yearly_limits import YearlyLimits
@@ -202,7 +203,9 @@ def serialize_parts(of: Part) -> Values:
     contacts += [Contact(oruk_id=item.oruk_id, phone=item.number) for item in of.phones.all() if item.is_from_contact]
     prices = [] if _find_stated_price(of) else of.cost_options.all()  # `get_fees()` gives a stated price
     return {
-        "schedules": [owner | serialize_schedule(item) for item in of.schedules.all() if not item.is_offer],
+        "schedules": [
+            owner | serialize_schedule(item) for item in split_dates(of.schedules.all()) if not item.is_offer
+        ],
         "cost_options": [owner | serialize_cost_option(item) for item in prices],
         "contacts": [owner | serialize_contact(item) for item in contacts],
         "phones": [owner | serialize_phone(item) for item in of.phones.all()],

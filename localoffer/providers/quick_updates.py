@@ -1,13 +1,15 @@
 """Quick updates: cancel or reinstate a date, mark a listing as full or with spaces, and close or reopen it."""
 
+from copy import copy
 from dataclasses import dataclass
 from datetime import datetime
 
 from localoffer.exceptions import ActionError
 from localoffer.lib import clusters
 from localoffer.lib.values.waits import read_wait
-from localoffer.models import Service, Status
+from localoffer.models import Schedule, Service, Status
 from localoffer.providers.editable_fields import TIMES, Value
+from localoffer.schedules.calendar_dates import split_dates
 from localoffer.schedules.occurrences import SchoolCalendar, get_horizon, planned_occurrences
 from search.lib import dates as date_utils
 
@@ -34,7 +36,7 @@ class UpcomingDate:
 def get_upcoming_dates(service: Service, *, now: datetime, calendar: SchoolCalendar) -> list[UpcomingDate]:
     """Return the next dates of `service` (fetched `with_parts`), including cancelled ones."""
     places = clusters.parts(service, "places")
-    schedules = TIMES.parts(service)
+    schedules = split_dates(map(_drop_calendar_cancellations, TIMES.parts(service)))
     days = get_horizon(schedules, now.date())
     upcoming = []
     for schedule in schedules:
@@ -45,6 +47,13 @@ def get_upcoming_dates(service: Service, *, now: datetime, calendar: SchoolCalen
                 code = f"{schedule.pk}:{session.starts.date().isoformat()}"
                 upcoming.append(UpcomingDate(code, schedule.pk, session.starts, name, session.is_cancelled))
     return sorted(upcoming, key=lambda date: (date.starts, date.place, date.schedule))[:MAX_DATES]
+
+
+def _drop_calendar_cancellations(schedule: Schedule) -> Schedule:
+    """Return a copy without the dates that its calendar cancels, which only the calendar can reinstate."""
+    trimmed = copy(schedule)
+    trimmed.calendar_dates = [entry for entry in schedule.calendar_dates if not entry["is_cancelled"]]
+    return trimmed
 
 
 def get_cancellation_values(service: Service, date: UpcomingDate, *, is_on: bool = False) -> dict[str, Value]:

@@ -198,7 +198,7 @@ def _diff_row(row: PatchRow) -> list[Piece]:
 @require_http_methods(["GET", "HEAD", "POST"])
 @provider_required
 def still_right(request: HttpRequest, provider: Provider, service: Service) -> HttpResponse:
-    _check_is_active(service)
+    check_is_active(service)
     role = provider.role_for(service)
     access = "access" in request.POST
     error = ""
@@ -233,7 +233,7 @@ def still_right(request: HttpRequest, provider: Provider, service: Service) -> H
 @provider_required
 def cancel(request: HttpRequest, provider: Provider, service: Service) -> HttpResponse:
     """List upcoming dates, each with a button to cancel or reinstate it."""
-    _check_is_active(service)
+    check_is_active(service)
     sessions = quick_updates.get_upcoming_dates(service, now=dates.now(), calendar=school_calendar())
     error = ""
     if request.method == "POST":
@@ -263,7 +263,7 @@ def cancel(request: HttpRequest, provider: Provider, service: Service) -> HttpRe
 @provider_required
 def availability(request: HttpRequest, provider: Provider, service: Service) -> HttpResponse:
     """Mark a listing as having spaces or a waiting list, or as full or reopened."""
-    _check_is_active(service)
+    check_is_active(service)
     error = ""
     if request.method == "POST":
         action = request.POST.get("act", "")
@@ -287,7 +287,7 @@ def _get_publication_notice(service: Service, provider: Provider, codes: tuple[s
     return "The council may review your update before it is published."
 
 
-def _check_is_active(service: Service) -> None:
+def check_is_active(service: Service) -> None:
     """Raise ActionError if the listing is suspended, unpublished or permanently closed."""
     if service.suspended_on or service.status not in changes.OPEN_OR_CLOSED:
         raise ActionError("This listing is not published.", code="listing_inactive")

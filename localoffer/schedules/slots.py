@@ -13,6 +13,7 @@ from django.db.models import F, Q, QuerySet
 
 from localoffer.models import Frequency, Kind, Location, Schedule, Service, ServiceAtLocation
 from localoffer.models.services.availability import AVAILABILITY_COLUMNS, get_availability
+from localoffer.schedules.calendar_dates import is_out_of_date, iter_one_offs
 from localoffer.schedules.details import DETAIL_FIELDS, SessionDetails, get_details, join_costs
 from localoffer.schedules.holiday_schemes import is_holiday_only
 from localoffer.schedules.occurrences import (
@@ -40,6 +41,7 @@ LISTING_FIELDS = ("id", "name", "reach", "kind", "is_place_to_go", *AVAILABILITY
 TIMETABLE_FIELDS = (
     "valid_from", "valid_to", "dtstart", "freq", "interval", "byday", "bymonthday", "opens_at", "closes_at", "season",
     "except_dates", "description", "notes", "attending_type", "purpose", *DETAIL_FIELDS, *LIMIT_FIELDS,
+    "calendar_dates", "calendar_read_on",
 )  # fmt: skip
 LOCATION_FIELDS = (
     "location_type", "name", "attention", "address_1", "city", "region", "state_province", "postal_code", "latitude",
@@ -91,6 +93,7 @@ class Slot(NamedTuple):
     details: SessionDetails
     must_wait: bool  # the listing is full or has a waiting list
     is_opening_hours: bool  # of a place to go
+    is_out_of_date: bool = False  # its calendar has gone a week unread
     miles: float | None = None
     suited_ages: tuple[float, ...] = ()  # of those in the filter
     is_general: bool = False  # it passed the need filter only because it is for all needs
@@ -185,6 +188,7 @@ def _build_slots(
                     details=details,
                     must_wait=must_wait,
                     is_opening_hours=schedule.id in opening_hours,
+                    is_out_of_date=is_out_of_date(schedule, today),
                 )
             )
     return sorted(slots, key=lambda slot: (slot.starts, slot.name, slot.venue, not slot.is_cancelled, slot.service_id))
@@ -294,12 +298,21 @@ def _iter_schedules(services: QuerySet[Service]) -> Iterator[tuple[Any, Any, tup
     timed = Schedule.objects.filter(is_wanted, opens_at__isnull=False)
     timed = timed.order_by(F("service_id").asc(nulls_last=True), "pk")  # a listing's own come before its venues'
     schedules = timed.values_list("id", "service_id", "service_at_location_id", *TIMETABLE_FIELDS, named=True)
-    for schedule in schedules:
+    for schedule in _split_rows(schedules):
         if schedule.service_at_location_id in places:
             place = places[schedule.service_at_location_id]
             yield schedule, listings[place.service_id], (locations[place.location_id],)
         else:
             yield schedule, listings[schedule.service_id], tuple(by_service[schedule.service_id])
+
+
+def _split_rows(rows: Iterable[Any]) -> Iterator[Any]:
+    """Do what `split_dates()` does, to rows."""
+    for row in rows:
+        if row.calendar_read_on is None:
+            yield row
+        for values in iter_one_offs(row):
+            yield row._replace(**values)
 
 
 @cache_until_changed

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import date, time, timedelta
 
 from localoffer.models import Location, LocationType, Schedule, Service, ServiceAtLocation
+from localoffer.schedules.calendar_dates import split_dates
 from localoffer.schedules.occurrences import weekdays
 from signpost.dates import format_time, format_weekday_date, format_weekday_day_month
 
@@ -56,10 +57,10 @@ def get_timetable(service: Service, places: Collection[ServiceAtLocation] | None
     venues.
     """
     at = service.places.all() if places is None else places
-    return [(schedule, "") for schedule in service.schedules.all()] + [
+    return [(schedule, "") for schedule in split_dates(service.schedules.all())] + [
         (schedule, _short_name(place.location) if len(at) > 1 else "")
         for place in at
-        for schedule in place.schedules.all()
+        for schedule in split_dates(place.schedules.all())
     ]
 
 

@@ -17,6 +17,7 @@ from localoffer.listings.freshness import Freshness, Rules, freshness
 from localoffer.listings.sessions import DAYS_IN_WEEK
 from localoffer.models import Schedule, Service
 from localoffer.models.services.choices import PLACE_TO_GO
+from localoffer.schedules.calendar_dates import split_dates
 from localoffer.schedules.closures import with_requested_closures
 from localoffer.schedules.openings import find_openings
 from localoffer.schedules.school_calendar import school_calendar
@@ -201,6 +202,6 @@ def _load_opening_times() -> dict[str, list[Schedule]]:
     is_of_place = Q(service__is_place_to_go=True) | Q(service_at_location__service__is_place_to_go=True)
     listing_id = Coalesce("service", "service_at_location__service")
     by_listing: dict[str, list[Schedule]] = defaultdict(list)
-    for schedule in Schedule.objects.filter(is_of_place).annotate(listing_id=listing_id):
+    for schedule in split_dates(Schedule.objects.filter(is_of_place).annotate(listing_id=listing_id)):
         by_listing[str(schedule.listing_id)].append(schedule)
     return dict(by_listing)

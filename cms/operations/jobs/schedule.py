@@ -68,6 +68,12 @@ def check_links() -> str:
     return Command("check_links")()
 
 
+def read_calendars() -> str:
+    if SiteSettings.objects.filter(demonstration=True).exists():
+        return "Skipped on a demonstration site"
+    return Command("read_calendars")()
+
+
 def prune_tasks() -> str:
     heartbeats.delete_expired()
     return f"{queue.delete_finished()} old tasks deleted"
@@ -97,6 +103,7 @@ JOBS = (
     Job("clearsessions", "Delete expired sessions", Daily(time(3, 0)), Command("clearsessions"), NIGHTLY),
     Job("prune_tasks", "Delete old tasks", Daily(time(3, 0)), prune_tasks, NIGHTLY),
     Job("check_links", "Check links", Daily(time(3, 30)), check_links),
+    Job("read_calendars", "Read providers’ calendars", Daily(time(4, 30)), read_calendars),
     Job("maintain_listings", "Maintain listings", Daily(time(5, 0)), Command("maintain_listings", summary=slice(3))),
     Job("remind", "Send weekly emails", Daily(time(6, 0)), Command("remind"), NIGHTLY),
 )

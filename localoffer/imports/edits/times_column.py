@@ -61,7 +61,7 @@ class TimesColumn(Column):
                 "This listing has several venues. Open it to change its times.", code="several_venues"
             )
         if any(map(_has_details, removed)):
-            message = "That session has its own notes, ages, price or cancelled dates. Open the listing to change it."
+            message = "That session has its own notes, ages, price, calendar or cancelled dates. Open the listing to change it."
             raise ValidationError(message, code="session_details")
         return _Edit(text, added, removed)
 
@@ -93,4 +93,4 @@ def _has_details(session: Schedule) -> bool:
     """Return whether replacing a session would lose more than its days and hours, or the words that stand for them."""
     if session.notes or session.except_dates or session.schedule_link or session.attending_type:
         return True
-    return get_details(session) != NO_DETAILS
+    return session.follows_calendar or get_details(session) != NO_DETAILS

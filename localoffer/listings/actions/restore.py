@@ -38,6 +38,7 @@ from localoffer.models import (
 )
 from localoffer.models.services.availability import WAIT_FIELDS
 from localoffer.privacy.actions import redact_former_contacts, would_reveal_address
+from localoffer.schedules.calendar_dates import NO_TIMES
 from localoffer.taxonomy.actions import resolve_merged_links, resolve_merged_points
 from signpost.dates import format_date, format_time
 
@@ -269,8 +270,12 @@ def _check_related_records_exist(version: Version) -> None:
 
 def _preserve_cancellations(version: Version) -> None:
     restored = {schedule.pk: schedule for schedule in version.parts["schedules"]}
-    for key, days in Schedule.objects.filter(pk__in=list(restored)).values_list("pk", "except_dates"):
-        restored[key].except_dates = days
+    for current in Schedule.objects.filter(pk__in=list(restored)):
+        schedule = restored[current.pk]
+        schedule.except_dates = current.except_dates
+        if current.follows_calendar or schedule.follows_calendar:
+            for name in (*NO_TIMES, "calendar_dates", "calendar_read_on"):
+                setattr(schedule, name, getattr(current, name))
 
 
 def _restore_rows(current: models.QuerySet[Any], restored: list[Any], by: AbstractBaseUser, reason: str) -> None:

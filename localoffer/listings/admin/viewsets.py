@@ -19,6 +19,7 @@ from wagtail.admin.views import generic
 from wagtail.admin.views.mixins import Echo
 from wagtail.admin.widgets.button import Button, HeaderButton
 
+from localoffer.calendars.admin import FOLLOW, FollowView
 from localoffer.imports.edits.export import export_rows, write_workbook
 from localoffer.listings.admin.bulk_actions import get_bulk_action_buttons
 from localoffer.listings.admin.filters import ServiceFilterSet
@@ -61,6 +62,7 @@ class ServiceEditView(MergedListingRedirectMixin, PublishingMixin, PrivacyWarnin
             *super().header_more_buttons,
             HeaderButton(CONFIRM, _get_url("confirm", listing), icon_name="check"),
             HeaderButton(FLAG_LABEL, _get_url("flag", listing), icon_name="warning"),
+            HeaderButton(FOLLOW, _get_url("calendar", listing), icon_name="calendar"),
             HeaderButton(MERGE, _get_url("merge", listing), icon_name="copy"),
         ]
         if listing.is_public:
@@ -217,6 +219,7 @@ class ServiceViewSet(ListViewSet):
             path("preview-session/", preview_session, name="preview_session"),
             path("flag/<uuid:pk>/", self.construct_view(FlagView), name="flag"),
             path("flag/<uuid:pk>/resolve/", self.construct_view(ResolveFlagsView), name="resolve_flags"),
+            path("calendar/<uuid:pk>/", self.construct_view(FollowView), name="calendar"),
             path("merge/<uuid:pk>/", self.construct_view(MergeView), name="merge"),
             path("merge/<uuid:pk>/undo/<int:merge>/", self.construct_view(UndoMergeView), name="undo_merge"),
             path("suspend/<uuid:pk>/", self.construct_view(SuspendView), name="suspend"),

@@ -59,7 +59,7 @@ def present_key_facts(service: Service, places: Sequence[Place], wording: Wordin
 def _needs_next_date(service: Service, today: date) -> bool:
     """Return whether any upcoming session repeats. A one-off session already shows its date."""
     sessions = [schedule for schedule, _ in get_session_timetable(service) if is_upcoming(schedule, today)]
-    return not all(map(one_off_day, sessions))
+    return any(schedule.follows_calendar or not one_off_day(schedule) for schedule in sessions)
 
 
 def _describe_reach(service: Service) -> str:

@@ -13,6 +13,7 @@ from localoffer.listings.presenters.prices import Price, present_prices
 from localoffer.listings.presenters.schedules import Time, present_times
 from localoffer.models import AccessFact, Answer, ServiceAtLocation, Term
 from localoffer.models.locations import INDOORS
+from localoffer.schedules.calendar_dates import split_dates
 from search.documents import Point
 from signpost.caching.lookups import cache_until_changed
 
@@ -99,7 +100,7 @@ def present_place(at: ServiceAtLocation, whole: date | None, today: date, points
         finding_it=location.public_description,
         about=at.description,
         point=location.public_point,
-        times=present_times(((row, "") for row in at.schedules.all()), today),
+        times=present_times(((row, "") for row in split_dates(at.schedules.all())), today),
         prices=present_prices(at.cost_options.all(), today),
         ways=present_contacts(at.contacts.all(), at.phones.all()),
         access=access,

@@ -7,6 +7,7 @@ from datetime import date, datetime, time
 from localoffer.listings.cards import SCHOOL_DATES
 from localoffer.listings.presenters.text import without_repeats
 from localoffer.models import Schedule, Service
+from localoffer.schedules.calendar_dates import OUT_OF_DATE, is_out_of_date
 from localoffer.schedules.day_runs import join_day_runs
 from localoffer.schedules.descriptions import (
     describe_missing_terms,
@@ -120,6 +121,8 @@ def _present_time(schedule: Schedule, today: date) -> Time:
         words=tuple(line for text in texts for line in text.splitlines() if line.strip()),
         timetable=schedule.schedule_link,
     )
+    if schedule.follows_calendar:  # its dates are listed below the times
+        return replace(presented, pattern="On set dates", day=None)
     if words := get_unsure_words(schedule):
         season = "" if presented.season in words else presented.season
         return replace(presented, first_day=None, last_day=None, season=season)
@@ -139,9 +142,15 @@ def present_sessions(
                 continue
             day = occurrence.starts.date()
             is_public_holiday = calendar.is_public_holiday(day)
-            doubt = "" if calendar.is_certain(schedule.season, day) else SCHOOL_DATES
+            doubt = _describe_doubt(schedule, day, now.date(), calendar)
             sessions.add(Session(occurrence.starts, occurrence.ends, place, is_public_holiday, doubt))
     return tuple(sorted(sessions, key=lambda session: (session.starts, session.place)))
+
+
+def _describe_doubt(schedule: Schedule, day: date, today: date, calendar: SchoolCalendar) -> str:
+    if is_out_of_date(schedule, today):
+        return OUT_OF_DATE
+    return "" if calendar.is_certain(schedule.season, day) else SCHOOL_DATES
 
 
 def present_term_dates_notice(service: Service, today: date, calendar: SchoolCalendar) -> str:

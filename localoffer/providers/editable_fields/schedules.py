@@ -1,6 +1,6 @@
 """Fields for days and times, and for cancelled dates."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from datetime import date, time
 from typing import Any
@@ -10,7 +10,7 @@ from django.core.exceptions import ValidationError
 from django.utils.text import capfirst
 
 from localoffer.models import Frequency, Schedule, Season, Service
-from localoffer.providers.editable_fields.base import DeletedRowError, Field, Input, Value, input_error
+from localoffer.providers.editable_fields.base import Change, DeletedRowError, Field, Input, Value, input_error
 from localoffer.providers.editable_fields.parts import RelatedField
 from localoffer.providers.form_fields import ClockField, DayField
 from localoffer.schedules.descriptions import DAY_NAMES, describe_days, describe_pattern
@@ -40,7 +40,13 @@ class SchedulesField(RelatedField):
     def parts(self, service: Service) -> list[Schedule]:
         return [schedule for schedule in super().parts(service) if not schedule.is_offer]
 
+    def changes(self, service: Service) -> Iterator[Change]:
+        followed = {f"{self.code}-{part.pk}" for part in self.parts(service) if part.follows_calendar}
+        return (change for change in super().changes(service) if change.key not in followed)
+
     def serialize(self, part: Schedule) -> dict[str, Any]:
+        if part.follows_calendar:
+            return {"words": "Dates from a calendar", "opens": None, "closes": None, "season": part.season}
         value: dict[str, Any] = {}
         if part.is_one_off:
             value["day"] = part.valid_from.isoformat() if part.valid_from else None

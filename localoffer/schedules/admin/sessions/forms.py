@@ -33,6 +33,10 @@ MORE_OPTIONS = [
     "interval", "dtstart", "bymonthday", "valid_from", "valid_to", "except_dates",
     "description", "notes", "schedule_link", "attending_type",
 ]  # fmt: skip
+SET_BY_CALENDAR = [
+    "byday", "weeks", "day", "opens_at", "closes_at", "overnight", "season", *LIMIT_FIELDS,
+    "interval", "dtstart", "bymonthday", "valid_from", "valid_to",
+]  # fmt: skip
 
 
 class SessionForm(TextLimitsMixin, WagtailAdminModelForm):
@@ -111,6 +115,8 @@ class SessionForm(TextLimitsMixin, WagtailAdminModelForm):
             self.fields[name].widget.format = "%H:%M"
             if at := getattr(schedule, name):
                 self.initial[name] = at.replace(second=0)
+        for name in SET_BY_CALENDAR:
+            self.fields[name].disabled = schedule.follows_calendar
 
     @property
     def is_of_place_to_go(self) -> bool:
@@ -120,7 +126,7 @@ class SessionForm(TextLimitsMixin, WagtailAdminModelForm):
 
     @property
     def more_options(self) -> list[forms.BoundField]:
-        return [self[name] for name in MORE_OPTIONS]
+        return [self[name] for name in MORE_OPTIONS if not self.fields[name].disabled]
 
     @property
     def has_option_errors(self) -> bool:

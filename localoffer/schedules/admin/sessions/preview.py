@@ -9,6 +9,7 @@ from wagtail.admin.auth import any_permission_required
 
 from localoffer.models import Schedule
 from localoffer.schedules.admin.sessions.forms import SessionForm
+from localoffer.schedules.calendar_dates import split_dates
 from localoffer.schedules.descriptions import describe_pattern, describe_season
 from localoffer.schedules.details import get_details
 from localoffer.schedules.occurrences import Occurrence, SchoolCalendar, find_first_omitted_day, planned_occurrences
@@ -36,11 +37,15 @@ def present_preview(form: SessionForm) -> dict[str, Any]:
         return {"problems": [error for errors in form.errors.values() for error in errors]}
     schedule = form.instance
     calendar = school_calendar()
-    hours = format_hours(schedule.opens_at, schedule.closes_at)
-    sessions = planned_occurrences(schedule, on=dates.today(), calendar=calendar, days=366)
+    sessions = []
+    for part in split_dates([schedule]):
+        sessions += planned_occurrences(part, on=dates.today(), calendar=calendar, days=366)
     sessions = [session for session in sessions if session.starts.date() >= dates.today()]
     details = get_details(schedule)
-    summary = [describe_pattern(schedule), hours, describe_season(schedule), details.ages, details.cost]
+    times = [describe_pattern(schedule), format_hours(schedule.opens_at, schedule.closes_at), describe_season(schedule)]
+    if schedule.follows_calendar:
+        times = ["On set dates"]
+    summary = [*times, details.ages, details.cost]
     if details.is_online:
         summary.append("online only")
     return {

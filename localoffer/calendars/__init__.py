@@ -1,0 +1,1 @@
+"""A session that takes its dates from its provider’s iCalendar feed."""
