@@ -109,6 +109,7 @@ EVERYDAY = (
     "tests/localoffer/listings/admin/test_listing_form.py",
     "tests/localoffer/schedules/admin/test_sessions.py",
     "tests/localoffer/waiting_times/test_admin.py",
+    "tests/localoffer/calendars/test_following.py",
     "tests/localoffer/coverage/",
     "tests/localoffer/feedback/test_safeguarding.py",
     "tests/localoffer/guides/test_views.py",

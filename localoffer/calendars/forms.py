@@ -16,7 +16,8 @@ class AddressField(forms.URLField):
     def to_python(self, value: Any) -> Any:
         """Accept the `webcal://` address that Apple's and Outlook's calendars give."""
         address = super().to_python(value)
-        return address.replace("webcal://", "https://", 1) if address.startswith("webcal://") else address
+        scheme, _, rest = address.partition("://")
+        return f"https://{rest}" if scheme.lower() == "webcal" else address
 
 
 class FeedForm(forms.Form):

@@ -16,7 +16,7 @@ from search.lib import dates
 from signpost.dates import format_weekday_day_month
 
 # The details below a card give these in full.
-_DETAILED_FIELDS = frozenset({"where", "contact", "not_on", "doubt", "old_dates", "diagnosis", "plan", "referral"})
+_DETAILED_FIELDS = frozenset({"where", "contact", "not_on", "doubt", "diagnosis", "plan", "referral"})
 
 
 @dataclass(frozen=True, slots=True)

@@ -47,6 +47,7 @@ EXCUSED = {
     "It adds a record or answers a question, and shows no stored value to edit.": (
         "wagtail_bulk_action",
         "webhooks:add",
+        "service:calendar",
         "governance_reports:add",
         "plan_admin:add-item",
         "plan_admin:remove-item",

@@ -256,10 +256,12 @@ def test_claiming_and_proposing_a_listing(browser, send, club):
     "localoffer:provider-discard",
     "localoffer:provider-check",
     "localoffer:provider-withdraw",
+    "localoffer:provider-calendar",
+    "localoffer:provider-calendar-remove",
     "localoffer:provider-dates",
     "localoffer:provider-sign-out",
 )
-def test_managing_a_listing(browser, send, club):
+def test_managing_a_listing(browser, send, club, monkeypatch):
     def open_page(name, *more):
         browser.open(reverse(f"localoffer:provider-{name}", args=[club.slug, *more]))
 
@@ -295,6 +297,13 @@ def test_managing_a_listing(browser, send, club):
     open_page("availability")
     send("We are full")
     assert browser.url.endswith("done=full")
+
+    entry = {"day": TODAY.isoformat(), "opens": "10:00", "closes": "11:00", "is_cancelled": False}
+    monkeypatch.setattr("localoffer.calendars.actions.read_dates", lambda *arguments: [entry])
+    open_page("calendar")
+    send("Send for approval", {"address": "webcal://calendar.example.org/swim.ics"})
+    send("Remove this calendar")
+    assert "Add a calendar" in browser.page.main.text
 
     open_page("dates")
     send("We are temporarily closed")

@@ -87,6 +87,14 @@ def test_links_are_not_checked_on_a_demonstration_site(site_settings, monkeypatc
     assert schedule.check_links() != "checked"
 
 
+def test_calendars_are_not_read_on_a_demonstration_site(site_settings, monkeypatch):
+    monkeypatch.setattr("localoffer.management.commands.read_calendars.refresh_feeds", lambda: "read")
+    assert schedule.read_calendars() == "read"
+    site_settings.demonstration = True
+    site_settings.save()
+    assert schedule.read_calendars() != "read"
+
+
 def test_every_scheduled_job_runs(db, settings, tmp_path, monkeypatch):
     settings.DATA_DIR, settings.CHECKPOINT_MAIL_TO = tmp_path, ["records@example.org"]
     monkeypatch.setattr("localoffer.listings.link_checker.collect_urls", set)
