@@ -69,7 +69,6 @@ class RemoveView(FeedActionView):
 class CalendarViewSet(WorkListViewSet):
     model = CalendarFeed
     icon = "calendar"
-    menu_label = "Calendars"
     list_select_related = ["session__service", "session__service_at_location__service"]
     list_display = [
         WorkTitleColumn("service", label="Listing", url_name="calendars:review"),

@@ -8,7 +8,7 @@ from localoffer.ui.home_tasks import SharedTasks
 from signpost import features
 from signpost.admin_menu import has_permission
 
-site.directory_data_menu.add_viewset(admin.CalendarViewSet("calendars"), order=25)
+features.add_viewsets(admin.CalendarViewSet("calendars"))
 features.add_tasks(SharedTasks(admin.find_tasks, shown_if=has_permission("localoffer.change_calendarfeed")), order=45)
 
 site.public_urls.add(

@@ -34,6 +34,7 @@ NOT_PAGES = {
     "localoffer:my-list-add",
     "localoffer:my-list-forget",
     "localoffer:my-list-remove",
+    "localoffer:provider-calendar-remove",
     "localoffer:provider-discard",
     "localoffer:provider-sign-in",
     "localoffer:provider-sign-out",

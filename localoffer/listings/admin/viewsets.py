@@ -133,6 +133,8 @@ class ServiceIndexView(generic.IndexView):
                 Button("Import edited spreadsheet", reverse("imports:edited"), icon_name="upload", priority=110),
                 Button("Undo a bulk change", reverse("imports:index"), icon_name="history", priority=120),
             ]
+        if self.request.user.has_perm("localoffer.change_calendarfeed"):
+            buttons.append(Button("Calendars", reverse("calendars:index"), icon_name="calendar", priority=130))
         return buttons
 
     @cached_property

@@ -113,6 +113,7 @@ def test_provider_pages_are_accessible(live_demonstration: str, open_page: Calla
         "confirm/",
         "dates/",
         "availability/",
+        "calendar/",
         "change/",
         *(f"change/{code}/" for code in ("about", "times", "access")),
     ):

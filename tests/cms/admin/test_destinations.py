@@ -40,6 +40,7 @@ def test_other_officers_do_not_see_an_empty_rare_register(role):
         ("imports:index", "source:index"),
         ("imports:index", "words:index"),
         ("imports:index", "check_times:index"),
+        ("service:index", "calendars:index"),
         ("webhooks:index", "webhook_messages:index"),
     ],
 )

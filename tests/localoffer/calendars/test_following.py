@@ -7,10 +7,12 @@ from django.core import mail, serializers
 from django.core.management import call_command
 from django.test import Client
 from django.urls import reverse
+from django.utils import timezone
 
 import search.indexing.actions
 from localoffer.bootstrap import set_up_change_rules
 from localoffer.imports.actions.run import import_services
+from localoffer.listings.actions.restore import restore
 from localoffer.listings.provenance import get_manually_edited_fields
 from localoffer.merging.actions import validate_merge
 from localoffer.models import CalendarFeed, Provider, ProviderAccess, Schedule, Service
@@ -250,6 +252,17 @@ def test_removing_a_calendar_brings_back_the_typed_times(swimming, feed, provide
     assert (session.freq, session.season, session.valid_to) == ("WEEKLY", "term_time", None)
     assert whats_on("2027-03-20").startswith("9am to 9:45am")
     assert not CalendarFeed.objects.exists()
+
+
+def test_restoring_a_version_leaves_the_calendars_dates(swimming, requested, editor):
+    yesterday = timezone.now() - timedelta(days=1)
+    for model in (Service, Schedule):
+        model.history.update(history_date=yesterday)
+    submit(editor, reverse("calendars:review", args=[requested.pk]))
+
+    restore(service=swimming, at=yesterday, by=accounts.create_user())
+
+    assert whats_on("2027-03-20").startswith("10am to midday")
 
 
 def test_a_merge_cannot_lose_a_calendar(swimming, feed):
