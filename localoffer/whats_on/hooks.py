@@ -11,4 +11,3 @@ site.public_urls.add(
     path("whats-on/calendar.ics", views.whats_on_calendar, name="whats-on-calendar"),
 )
 features.admin_urls.add(path("whats-on/email/", admin.CopyForEmailView.as_view(), name="whats_on_email"))
-site.local_offer_menu.add(admin.TITLE, "whats_on_email", icon="calendar", order=85)

@@ -7,6 +7,7 @@ from datetime import date, datetime, time
 from localoffer.listings.cards import SCHOOL_DATES
 from localoffer.listings.presenters.text import without_repeats
 from localoffer.models import Location, Schedule, Service
+from localoffer.schedules.calendar_dates import OUT_OF_DATE, is_out_of_date
 from localoffer.schedules.day_runs import join_day_runs
 from localoffer.schedules.descriptions import (
     describe_missing_terms,
@@ -124,6 +125,8 @@ def _present_time(schedule: Schedule, today: date) -> Time:
         words=tuple(line for text in texts for line in text.splitlines() if line.strip()),
         timetable=schedule.schedule_link,
     )
+    if schedule.follows_calendar:  # its dates are listed below the times
+        return replace(presented, pattern="On set dates", day=None)
     if words := get_unsure_words(schedule):
         season = "" if presented.season in words else presented.season
         return replace(presented, first_day=None, last_day=None, season=season)
@@ -142,7 +145,7 @@ def present_sessions(service: Service, now: datetime, calendar: SchoolCalendar) 
                 continue
             day = occurrence.starts.date()
             is_public_holiday = calendar.is_public_holiday(day)
-            doubt = "" if calendar.is_certain(schedule.season, day) else SCHOOL_DATES
+            doubt = _describe_doubt(schedule, day, now.date(), calendar)
             key = SessionKey.for_session(service.pk, occurrence.starts, occurrence.ends, checksum)
             sessions.add(Session(occurrence.starts, occurrence.ends, key, place, is_public_holiday, doubt))
     return tuple(sorted(sessions, key=lambda session: (session.starts, session.place)))
@@ -153,6 +156,12 @@ def _get_locations(service: Service, schedule: Schedule) -> list[Location]:
     if schedule.is_online:
         return []
     return [place.location for place in service.places.all() if schedule.service_at_location_id in (None, place.pk)]
+
+
+def _describe_doubt(schedule: Schedule, day: date, today: date, calendar: SchoolCalendar) -> str:
+    if is_out_of_date(schedule, today):
+        return OUT_OF_DATE
+    return "" if calendar.is_certain(schedule.season, day) else SCHOOL_DATES
 
 
 def present_term_dates_notice(service: Service, today: date, calendar: SchoolCalendar) -> str:

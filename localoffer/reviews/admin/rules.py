@@ -69,7 +69,12 @@ class ReviewRuleViewSet(StaffModelViewSet):
 
     def get_common_view_kwargs(self, **kwargs: Any) -> dict[str, Any]:
         """The reviews screen lists the rules, and there is always one for each type."""
-        urls = {"index_url_name": "reviews:overview", "add_url_name": None, "delete_url_name": None}
+        urls = {
+            "index_url_name": "reviews:overview",
+            "index_results_url_name": None,
+            "add_url_name": None,
+            "delete_url_name": None,
+        }
         return super().get_common_view_kwargs(**kwargs) | urls
 
     def get_urlpatterns(self) -> list[URLPattern]:
