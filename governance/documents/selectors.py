@@ -189,8 +189,10 @@ def is_on_its_route(edition: Edition, on: date) -> bool:
     return waits or edition.state == EditionState.IN_GOVERNANCE
 
 
-def public_edition(edition: Edition, on: date | None = None) -> PublicEdition | None:
-    """Return the edition's public details, or None if it is not public."""
+def public_edition(
+    edition: Edition, on: date | None = None, overview: DocumentOverview | None = None
+) -> PublicEdition | None:
+    """Return the edition's public details, or None if it is not public. Pass `overview` if it is already loaded."""
     on = on or timezone.localdate()
     if not approval_status.is_public(edition, on):
         return None
@@ -201,7 +203,7 @@ def public_edition(edition: Edition, on: date | None = None) -> PublicEdition | 
         .with_later_status()
         .filter(submission__passage__edition=edition)
     )
-    overview = get_document_overview(edition.document, on)
+    overview = overview or get_document_overview(edition.document, on)
     start_dates = [
         other.effective_on for other in (overview.in_force, *overview.before) if other and other.effective_on
     ]

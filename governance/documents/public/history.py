@@ -29,14 +29,15 @@ def document_history(request: HttpRequest, document: str) -> HttpResponse:
     (entry,) = presenters.build_pages([overview])
     coproduced = list(coproduction_selectors.editions_with_public_record().filter(document=found).order_by("-pk"))
     coproduced.sort(key=lambda version: version != overview.in_force)
-    current = [overview.in_force, *(version for version, _ in entry.routes)]
-    public = document_selectors.public_edition(overview.in_force) if overview.in_force else None
+    current = [overview.in_force, *entry.pending]
+    public = document_selectors.public_edition(overview.in_force, overview=overview) if overview.in_force else None
     context = {
         "entry": entry,
+        "steps": presenters.load_steps([entry]),
         "approval": _load_approval(public) if public else None,
         "coproduced": coproduced,
         "changes": {version: presenters.list_changes(version) for version in coproduced if version in current},
-        "text_versions": {version: load_versions(version.pk, overview.on) for version, _ in entry.routes},
+        "text_versions": {version: load_versions(version.pk, overview.on) for version in entry.pending},
         "assumptions": {version: document_selectors.assumption(version) for version in overview.on_its_route},
     }
     return render(request, "governance/documents/history.html", context)

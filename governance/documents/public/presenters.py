@@ -1,6 +1,5 @@
 """Prepare a document for families: the texts that they can read, what the strategy says and what they changed."""
 
-from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
@@ -29,10 +28,10 @@ class PublicText:
 
 @dataclass(frozen=True, slots=True)
 class DocumentPage:
-    """`routes` has each edition that is on its way to being in force, with its approval steps."""
+    """`pending` has each edition that is on its way to being in force."""
 
     overview: DocumentOverview
-    routes: list[tuple[Edition, tuple[Step, ...]]]
+    pending: list[Edition]
     approved: PublicText | None
     draft: PublicText | None
     # Whether the edition in force is read as an uploaded file.
@@ -47,11 +46,6 @@ class DocumentPage:
         current = self.overview.in_force
         return current.age_notice(self.overview.on) if current else ""
 
-    @property
-    def text(self) -> PublicText | None:
-        """The text that the page describes."""
-        return self.approved or self.draft
-
 
 _editions_with_file = cache_as_public(prior_approvals.list_editions_with_file)
 
@@ -59,8 +53,9 @@ _editions_with_file = cache_as_public(prior_approvals.list_editions_with_file)
 def build_pages(overviews: Sequence[DocumentOverview]) -> list[DocumentPage]:
     """Return a page for each overview, sharing the queries."""
     documents = [overview.document for overview in overviews]
-    routes = _load_routes(overviews)
-    drafts = _find_latest_drafts(documents, [edition for listed in routes.values() for edition, _ in listed])
+    pending = [edition for overview in overviews for edition in overview.on_its_route]
+    pending += _list_drafts_in_development(documents)
+    drafts = _find_latest_drafts(documents, pending)
     pages = []
     for overview in overviews:
         approved = None
@@ -68,7 +63,8 @@ def build_pages(overviews: Sequence[DocumentOverview]) -> list[DocumentPage]:
             approved = PublicText(overview.text, overview.in_force.get_absolute_url())
         has_file = overview.in_force is not None and not overview.text and overview.in_force.pk in _editions_with_file()
         document_id = overview.document.pk
-        pages.append(DocumentPage(overview, routes[document_id], approved, drafts.get(document_id), has_file))
+        own_pending = [edition for edition in pending if edition.document_id == document_id]
+        pages.append(DocumentPage(overview, own_pending, approved, drafts.get(document_id), has_file))
     return pages
 
 
@@ -105,17 +101,14 @@ def _find_latest_drafts(documents: list[Document], pending: list[Edition]) -> di
     }
 
 
-def _load_routes(overviews: Sequence[DocumentOverview]) -> dict[int, list[tuple[Edition, tuple[Step, ...]]]]:
-    """Map each document's ID to its editions that are on their way to being in force, with their steps."""
-    submitted = [edition for overview in overviews for edition in overview.on_its_route]
-    drafts = _list_drafts_in_development([overview.document for overview in overviews])
-    steps = get_route_steps_by_edition([*submitted, *drafts])
-    routes = defaultdict(list)
-    for edition in submitted:
-        routes[edition.document_id].append((edition, steps[edition.pk]))
-    for draft in drafts:
-        routes[draft.document_id].append((draft, tuple(map(_reopen_step, steps[draft.pk]))))
-    return routes
+def load_steps(pages: Sequence[DocumentPage]) -> dict[int, tuple[Step, ...]]:
+    """Return the approval steps of each pending edition, by its ID."""
+    pending = [edition for page in pages for edition in page.pending]
+    steps = get_route_steps_by_edition(pending)
+    for edition in pending:
+        if edition.state == EditionState.DRAFTING:
+            steps[edition.pk] = tuple(map(_reopen_step, steps[edition.pk]))
+    return steps
 
 
 def _list_drafts_in_development(documents: list[Document]) -> list[Edition]:

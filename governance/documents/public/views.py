@@ -34,7 +34,9 @@ INLINE_MEDIA_TYPES = frozenset({"application/pdf", "text/plain"})
 def documents(request: HttpRequest) -> HttpResponse:
     """List the documents, with links to their texts and the progress of each draft."""
     entries = presenters.build_pages(document_selectors.documents())
-    return render(request, "governance/documents/index.html", {"documents": entries})
+    return render(
+        request, "governance/documents/index.html", {"documents": entries, "steps": presenters.load_steps(entries)}
+    )
 
 
 @require_safe
@@ -42,7 +44,7 @@ def document(request: HttpRequest, document: str) -> HttpResponse:
     """Show the version in force, or else the latest public draft. Return 404 if nothing about it is public."""
     entry = _load_entry(get_by_slug(document, visibility.public_documents()))
     in_force = entry.overview.in_force
-    if in_force and (public := document_selectors.public_edition(in_force)):
+    if in_force and (public := document_selectors.public_edition(in_force, overview=entry.overview)):
         return _render_edition(request, public, entry)
     context = {
         "entry": entry,

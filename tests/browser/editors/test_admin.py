@@ -129,7 +129,7 @@ def test_date_picker_initialises(live_demonstration, admin):
 def test_typed_date_is_not_replaced_with_today(live_demonstration, admin):
     for year, typed in (("2017-18", "12/07/2025"), ("2018-19", "2025-07-12"), ("2019-20", "31/02/2025")):
         admin.goto(f"{live_demonstration}/admin/annual_reports/{year}/")
-        day = admin.get_by_label("Review date")
+        day = admin.get_by_role("textbox", name="Review date")
         day.click()
         day.press_sequentially(typed)
         day.press("Tab")
