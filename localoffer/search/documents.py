@@ -14,6 +14,7 @@ from localoffer.listing_fields import FIELDS
 from localoffer.listings.cards import DISTANCE_UNKNOWN, build_access_caveats, build_card, build_venue_card, summarise
 from localoffer.listings.facets import get_access_by_venue, get_facet_codes, get_schedules, get_time_codes
 from localoffer.listings.loading import load_in_batches
+from localoffer.listings.presenters.contacts import get_contact_methods
 from localoffer.match_keys import get_match_keys
 from localoffer.models import (
     Answer,
@@ -59,6 +60,7 @@ from search.lib import dates
 from search.parser.listing_text import infer_codes
 from search.parser.vocabulary import NAMED_FACETS
 from search.pipeline.browsing import FOCUS_FACETS, Subject, get_described_need_codes, get_focus_codes
+from search.pipeline.phone_numbers import find_phone_tokens
 from search.semantic import listing_kind
 from signpost.caching.lookups import cache_until_changed
 
@@ -222,6 +224,7 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
         hidden_codes["venues"] = frozenset({SEVERAL_VENUES})
         if places[0].access is not None:
             hidden_codes["venues"] |= {MIXED_ACCESS}
+    body = _join_lines(_body(service))
     is_located = any(place.point for place in places)
     document = SearchDocument(
         id=str(service.id),
@@ -231,7 +234,7 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
         summary=summary,
         other_names=_join_lines(_get_other_names(service)),
         terms=_join_lines(_terms(service)),
-        body=_join_lines(_body(service)),
+        body=_join_lines((body, *_get_phone_tokens(service, body))),
         codes=facet_codes | hidden_codes,
         told=inferred,
         places=places,
@@ -365,6 +368,12 @@ def _body(service: Service) -> Iterator[str]:
         yield area.name
     for term in service.unmapped_terms:
         yield term.get("name", "")
+
+
+def _get_phone_tokens(service: Service, body: str) -> list[str]:
+    """Return the numbers on the listing's public page. `service` must be masked."""
+    phones = [method.phone for method in get_contact_methods(service)]
+    return [token for text in (*phones, body) for token in find_phone_tokens(text)]
 
 
 def _places(service: Service, today: date, calendar: SchoolCalendar) -> Iterator[DocumentPlace]:

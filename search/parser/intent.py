@@ -50,6 +50,11 @@ def asks_for_leisure(stream: TokenStream, filters: Sequence[Preference]) -> bool
     return not _has_cue("learning", " ".join(stream.words))
 
 
+def is_bookable_name(words: str) -> bool:
+    """Return whether the words are just the name of an activity or of something to book: "judo", "barber"."""
+    return any(_compile_cue(name).fullmatch(words) for name in ("activity", "bookable"))
+
+
 def _asks_how(stream: TokenStream) -> bool:
     """Return whether the query has a phrase such as "how do I", even in its consumed words."""
     return any(vocabulary.how_to().find(TokenStream(stream.text)))

@@ -132,7 +132,7 @@ def how_to() -> Phrases[None]:
 def known_words() -> frozenset[str]:
     """Return the parser's own words, which spelling correction must leave alone even if they are not indexed."""
     texts = (
-        *(row["phrase"] for row in rows("filter_phrases.csv")),
+        *(row["phrase"] for name in ("filter_phrases.csv", "wait_phrases.csv") for row in rows(name)),
         *(text for row in rows("abbreviations.csv") for text in (row["short"], row["meaning"], row["context"])),
         *(
             line

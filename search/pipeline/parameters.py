@@ -32,6 +32,7 @@ from search.pipeline.filters import (
     negated_codes,
     parse_hard_filters,
 )
+from search.pipeline.phone_numbers import read_phone_search
 from search.pipeline.schools import narrow_to_schools
 from search.query import SORTS, Near, Preference, SearchRequest, codes_of, verbatim
 from search.registry import Term
@@ -149,7 +150,8 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
     translation = translate_query(truncated, language) if is_translated else ""
     corrected_query = translation if is_translated else respelled_query
     asks_for_help = parameters.get(HELP_NOW[0]) == HELP_NOW[1]
-    parsed = ParsedQuery(truncated) if literal else _parse(corrected_query, without, thesaurus.active_thesaurus())
+    unparsed = SearchRequest(truncated) if literal else read_phone_search(truncated)
+    parsed = ParsedQuery() if unparsed else _parse(corrected_query, without, thesaurus.active_thesaurus())
     near = _near(typed["near"], problems) if typed["near"] else parsed.near
     ages = () if any(item.filter == "age" for item in demanded) else _ages(typed["age"], problems)
     hard = _ExplicitFilters(filters, typed, merge_filters(demanded), ages, parsed.preferences, near)
@@ -159,7 +161,7 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
         problems.append(Problem("area", outside))
     if parsed.asks_where and not near and not typed["near"]:
         problems.append(Problem("near", f"Tell us a postcode or a part of {area().label} to see what is near you."))
-    request = SearchRequest(parsed.words) if literal else _build_request(parsed, corrected_query, count_only=count_only)
+    request = unparsed or _build_request(parsed, corrected_query, count_only=count_only)
     request = replace(
         request,
         question=truncated,

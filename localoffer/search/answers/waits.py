@@ -1,33 +1,25 @@
 """Answer a search about a wait with the local waits of the services that it names."""
 
-import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 
 from localoffer.listings.presenters.text import split_introduction
 from localoffer.models import GuidePage, Sector
 from localoffer.schedules.details import includes_age
-from localoffer.search.answers.matching import HOW_LONG, QUESTION_FILLER
 from localoffer.search.answers.selectors import LEADING_RESULTS, Quote, get_leading_guides, get_question
+from localoffer.search.answers.wait_questions import LIST, WaitQuestion, read_wait_question
 from localoffer.waiting_times.guides import SECTION_ANCHOR, get_guide_waits, has_deadline_or_urgent_help
 from localoffer.waiting_times.presenters import Wait, get_waits
-from localoffer.waiting_times.selectors import AFTER_SUBJECT, has_waiting_times
-from search.lexicon import thesaurus
+from localoffer.waiting_times.selectors import AFTER_SUBJECT, has_clinical_name, has_waiting_times
 from search.lib import analysis
 from search.pipeline.parameters import SearchParameters
 from search.pipeline.run import SearchResponse
-from search.query import Concept, SearchRequest
+from search.query import Concept
 from signpost.caching.lookups import cache_until_changed
 
 # More would push the results off a phone's second screen too.
 MAX_WAITS = 2
 ADULT_AGE = 16
-
-_WAITING_TIMES = re.compile(r"\bwait(?:ing)? ?(?:lists?|times?)\b", re.IGNORECASE)
-_WAIT = re.compile(rf"{_WAITING_TIMES.pattern}|\bwaits?\b", re.IGNORECASE)
-_WORDING = (
-    f"{QUESTION_FILLER} how long soon quickly list waitlist time queue current local get see seen appointment while"
-)
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,34 +39,22 @@ class _Candidate:
 
 def find_wait_answer(asked: SearchParameters, response: SearchResponse, quote: Quote | None) -> WaitAnswer | None:
     """Return the answer to a query about a published wait or about waits in general, or None for any other query."""
-    query = get_question(asked, response)
-    says_wait = bool(_WAIT.search(query))
-    is_about_waiting = says_wait or HOW_LONG.search(query)
-    if response.request.with_decisions or not is_about_waiting:
+    question = read_wait_question(get_question(asked, response), response.request)
+    if response.request.with_decisions or question is None:
         return None
-    subjects = _find_subjects(response.request)
-    if not subjects:
-        return WaitAnswer(()) if _WAITING_TIMES.search(query) and has_waiting_times() else None
+    if not question.subjects:
+        return WaitAnswer(()) if LIST in question.kinds and has_waiting_times() else None
 
     chosen = _get_chosen_waits(response)
-    waits = _find_named_waits(subjects, chosen, response)
+    waits = _find_named_waits(question, chosen, response)
     if not waits and quote and quote.excerpt.anchor == SECTION_ANCHOR:
         waits = chosen
-    if not says_wait:
+    if not question.says_wait:
         # "How long does DLA take" is not about the wait for help with the form.
         waits = [wait for wait in waits if wait.is_clinical]
     if quote and has_deadline_or_urgent_help(" ".join(quote.excerpt.texts)):
-        waits = [wait for wait in waits if says_wait and wait.may_have_wait]
+        waits = [wait for wait in waits if question.says_wait and wait.may_have_wait]
     return WaitAnswer(waits[:MAX_WAITS]) if waits else None
-
-
-def _find_subjects(request: SearchRequest) -> list[Concept]:
-    """Return what the wait is for, from the words that the parser kept and those that it read as filters."""
-    wording = frozenset(analysis.tokens(_WORDING))
-    typed = [request.words, *(preference.words for preference in request.preferences)]
-    text = " ".join(dict.fromkeys(typed))
-    words = _WAIT.sub(" ", text)
-    return [concept for concept in thesaurus.concepts(words) if not wording.issuperset(concept.ways[0].tokens)]
 
 
 def _get_chosen_waits(response: SearchResponse) -> list[Wait]:
@@ -84,8 +64,9 @@ def _get_chosen_waits(response: SearchResponse) -> list[Wait]:
     return get_guide_waits(guide) if guide else []
 
 
-def _find_named_waits(subjects: Sequence[Concept], chosen: Sequence[Wait], response: SearchResponse) -> list[Wait]:
+def _find_named_waits(question: WaitQuestion, chosen: Sequence[Wait], response: SearchResponse) -> list[Wait]:
     """Return the best of the services that match every subject. The longest wait leads, to raise no false hope."""
+    subjects = question.subjects
     leading_ids = {hit.id for hit in response.result.hits[:LEADING_RESULTS]}
     ages = response.request.ages or [wish.ages[0] for wish in response.request.preferences if wish.ages]
     scores = {}
@@ -98,15 +79,13 @@ def _find_named_waits(subjects: Sequence[Concept], chosen: Sequence[Wait], respo
             continue
         is_leading = str(service.pk) in leading_ids
         if is_leading or _count_matches(subjects, candidate.name_tokens | candidate.need_tokens):
-            scores[candidate.wait] = _score(candidate, subjects, chosen, has_age=bool(ages))
+            scores[candidate.wait] = _score(candidate, question, chosen, has_age=bool(ages))
     best = max(scores.values(), default=None)
     waits = [wait for wait, score in scores.items() if score == best]
     return sorted(waits, key=lambda wait: wait.availability.weeks or 0, reverse=True)
 
 
-def _score(
-    candidate: _Candidate, subjects: Sequence[Concept], chosen: Sequence[Wait], *, has_age: bool
-) -> tuple[int, ...]:
+def _score(candidate: _Candidate, question: WaitQuestion, chosen: Sequence[Wait], *, has_age: bool) -> tuple[int, ...]:
     """Return a sort key that is highest for the wait that the family most likely means.
 
     Most mean the public service for children, even if a private or adult one has the closer name.
@@ -116,8 +95,22 @@ def _score(
     is_public = organization is None or organization.sector != Sector.BUSINESS
     suits_age = has_age or (wait.service.minimum_age or 0) < ADULT_AGE
     has_given_wait = wait.may_have_wait or wait.availability.as_of is not None
-    named = _count_matches(subjects, candidate.name_tokens)
-    return is_public, suits_age, has_given_wait, named, wait.is_clinical, wait in chosen
+    named = _count_matches(question.subjects, candidate.name_tokens)
+    named_as_typed = sum(candidate.name_tokens.issuperset(subject.ways[0].tokens) for subject in question.subjects)
+    named_details = _count_matches(question.details, candidate.name_tokens)
+    # "Autism waiting list" means the assessment, and not the dentist for autistic children.
+    is_assessment_or_therapy = has_clinical_name(wait.service)
+    return (
+        is_public,
+        suits_age,
+        has_given_wait,
+        named,
+        is_assessment_or_therapy,
+        named_details,
+        named_as_typed,
+        wait.is_clinical,
+        wait in chosen,
+    )
 
 
 def _count_matches(subjects: Sequence[Concept], tokens: frozenset[str]) -> int:

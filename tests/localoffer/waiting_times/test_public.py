@@ -130,9 +130,38 @@ def test_a_search_gives_the_local_wait_and_help_before_the_guide(client, service
 
 
 @pytest.mark.parametrize(
+    ("query", "name"),
+    [
+        ("waiting for autism assessment what can I do", TEAM),
+        ("autism waiting list", TEAM),
+        ("we have waited a year for an autism assessment and he bites", TEAM),
+        ("my autistic son is on the list for speech therapy", "Speech therapy"),
+        ("referred to physiotherapy and still waiting, who do I chase", "Physiotherapy"),
+        ("dentist backlog", "Special dentist"),
+    ],
+)
+def test_a_search_gives_only_the_wait_that_it_asks_about(client, services, query, name):
+    dentist = a_service(
+        "Special dentist",
+        attributes=needs("Autism") + topics("Health and therapies"),
+        send=waiting(10) | {"also_called": ["dentist for autistic children"]},
+    )
+    assert import_services([dentist], source="dentist").refused == 0
+    Service.objects.filter(name=TEAM).update(also_called=["autism diagnosis"])
+    search.indexing.actions.rebuild()
+
+    *links, _all_waits = page(client, q=query).select("#local-waits a")
+
+    assert [text(link) for link in links] == [name]
+
+
+@pytest.mark.parametrize(
     "query",
     [
         "autism assessment",
+        "he has autism and we are waiting for an ehcp",
+        "autism and waiting his turn",
+        "physiotherapy waiting room",
         "how long does dla take",
         "how long have i got to appeal about an autism assessment",
         "how long is the wait for swimming lessons",
