@@ -9,6 +9,7 @@ from localoffer.search.answers.matching import QUESTION_FILLER
 from search.lexicon import thesaurus
 from search.lib import analysis
 from search.lib.data_files import rows
+from search.parser import vocabulary
 from search.parser.phrases import Phrases
 from search.parser.tokens import Span, TokenStream
 from search.query import Concept, SearchRequest
@@ -39,7 +40,7 @@ class WaitQuestion:
 
 
 def read_wait_question(query: str, request: SearchRequest) -> WaitQuestion | None:
-    stream = TokenStream(query)
+    stream = _spell_out(query, request)
     cues = [match for match in _load_phrases().find(stream) if match.meaning in (LIST, WAIT, DURATION)]
     if not cues:
         return None
@@ -53,6 +54,16 @@ def read_wait_question(query: str, request: SearchRequest) -> WaitQuestion | Non
     subject = _choose_subject(stream, names, wait_cues[0])
     details = [name for name in names if name != subject]
     return WaitQuestion(kinds, _expand(stream, [subject]), _expand(stream, details))
+
+
+def _spell_out(query: str, request: SearchRequest) -> TokenStream:
+    """Return the query's words with abbreviations expanded, as they are in the request."""
+    stream = TokenStream(query)
+    ages = [*request.ages, *(preference.ages[0] for preference in request.preferences if preference.ages)]
+    expansions = list(vocabulary.expansions(stream, ages))
+    for span, meaning in reversed(expansions):
+        stream.substitute(span.first, meaning)
+    return stream
 
 
 def _find_names(stream: TokenStream, request: SearchRequest) -> list[Span]:

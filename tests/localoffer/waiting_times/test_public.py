@@ -137,6 +137,7 @@ def test_a_search_gives_the_local_wait_and_help_before_the_guide(client, service
         ("we have waited a year for an autism assessment and he bites", TEAM),
         ("my autistic son is on the list for speech therapy", "Speech therapy"),
         ("referred to physiotherapy and still waiting, who do I chase", "Physiotherapy"),
+        ("salt waiting list", "Speech therapy"),
         ("dentist backlog", "Special dentist"),
     ],
 )
