@@ -137,7 +137,7 @@ def test_a_search_gives_the_local_wait_and_help_before_the_guide(client, service
         ("we have waited a year for an autism assessment and he bites", TEAM),
         ("my autistic son is on the list for speech therapy", "Speech therapy"),
         ("referred to physiotherapy and still waiting, who do I chase", "Physiotherapy"),
-        ("salt waiting list", "Speech therapy"),
+        ("OT waiting list", "Occupational therapy"),
         ("dentist backlog", "Special dentist"),
     ],
 )
@@ -147,7 +147,8 @@ def test_a_search_gives_only_the_wait_that_it_asks_about(client, services, query
         attributes=needs("Autism") + topics("Health and therapies"),
         send=waiting(10) | {"also_called": ["dentist for autistic children"]},
     )
-    assert import_services([dentist], source="dentist").refused == 0
+    therapy = a_service("Occupational therapy", send=waiting(30))
+    assert import_services([dentist, therapy], source="health").refused == 0
     Service.objects.filter(name=TEAM).update(also_called=["autism diagnosis"])
     search.indexing.actions.rebuild()
 
