@@ -58,9 +58,9 @@ from search.documents import (
 )
 from search.lib import dates
 from search.parser.listing_text import infer_codes
+from search.parser.phone_numbers import find_phone_tokens
 from search.parser.vocabulary import NAMED_FACETS
 from search.pipeline.browsing import FOCUS_FACETS, Subject, get_described_need_codes, get_focus_codes
-from search.pipeline.phone_numbers import find_phone_tokens
 from search.semantic import listing_kind
 from signpost.caching.lookups import cache_until_changed
 

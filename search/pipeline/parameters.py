@@ -21,6 +21,7 @@ from search.lib import analysis, dates
 from search.lib.language_codes import ENGLISH
 from search.lib.request_cache import cache_per_request
 from search.parser import MEANING, NEGATION_PREFIX, ParsedQuery, ParserContext, Part, parse_query, vocabulary
+from search.parser.phone_numbers import read_phone_search
 from search.parser.recognisers.governance import asks_about_decisions, find_plan_subject
 from search.pipeline import spelling
 from search.pipeline.ages import format_ages, read_age, read_ages
@@ -32,7 +33,6 @@ from search.pipeline.filters import (
     negated_codes,
     parse_hard_filters,
 )
-from search.pipeline.phone_numbers import read_phone_search
 from search.pipeline.schools import narrow_to_schools
 from search.query import SORTS, Near, Preference, SearchRequest, codes_of, verbatim
 from search.registry import Term
