@@ -29,7 +29,7 @@ from search.lib import analysis, dates
 from search.semantic import embeddings
 
 # Increment this when the tables or tokenisation change. An older file is emptied and must be rebuilt.
-SCHEMA = 25
+SCHEMA = 26
 LOCK_TIMEOUT_SECONDS = 20
 FULL_TEXT_BATCH_SIZE = 200
 # The duration of an occurrence with no end time.
