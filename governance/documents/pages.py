@@ -17,7 +17,7 @@ from django.shortcuts import redirect
 from django.utils.html import format_html, linebreaks, strip_tags
 from django.utils.safestring import SafeString, mark_safe
 from wagtail.actions.publish_page_revision import PublishPageRevisionAction
-from wagtail.admin.panels import CommentPanel, Panel
+from wagtail.admin.panels import CommentPanel, FieldPanel, Panel
 from wagtail.blocks import StreamValue
 from wagtail.fields import StreamField
 from wagtail.locks import BaseLock
@@ -146,7 +146,8 @@ class GovernedPage(Page):
     is_searchable = False
 
     base_form_class = PageForm
-    content_panels = [EditionPanel(), *Page.content_panels, CommentPanel()]
+    # Wagtail's own title panel needs a slug field to fill in.
+    content_panels = [EditionPanel(), FieldPanel("title", classname="title"), CommentPanel()]
     # No address or search settings: the public reads the approved version, not this page.
     promote_panels: list[Any] = []
     # No scheduling or privacy settings: decisions determine when the text is public, and to whom.
