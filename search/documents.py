@@ -63,6 +63,8 @@ PLACE_KINDS = ("activity", "event", "childcare", "setting")
 HAPPENING = ("activity", "event")
 # The second `kind` code of a listing that is a place to go, such as a park or a museum.
 PLACE = "place"
+# The kinds that answer a wish for a day out.
+OUTING_KINDS = (*HAPPENING, PLACE)
 # The `access` code of a venue that is under cover.
 INDOORS = "indoors"
 LEISURE_TOPIC = "things-to-do"

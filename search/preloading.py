@@ -9,6 +9,7 @@ from search.crisis.detection import detect_level
 from search.languages.detection import classify_language
 from search.lexicon import word_frequency
 from search.semantic import embeddings, example_phrases
+from search.semantic.purpose import classify_purpose
 
 # Long enough to need the sentence classifiers, with a typo to need the word lists.
 _SAMPLE = "my daughter is seven and would like to find a swiming club near our home that she can go to with her brother"
@@ -23,6 +24,7 @@ def preload_models() -> None:
         detect_level,
         score_dangers,
         embeddings.embed_query,
+        classify_purpose,
         partial(example_phrases.themes, unexplained=example_phrases.FULL_WEIGHT_WORDS),
         word_frequency.frequency,
     ]

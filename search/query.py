@@ -22,6 +22,14 @@ _NEGATIONS = frozenset({"no", "not", "without"})
 MAX_NEED_WORDS = 4
 
 
+class Purpose(StrEnum):
+    """The reason for a query, as `search.semantic.purpose` guesses it from the whole sentence."""
+
+    OUTING = "outing"  # Somewhere for a day out, with no particular place or activity named.
+    ACTIVITY = "activity"
+    HELP = "help"
+
+
 class Intent(StrEnum):
     """The kind of answer that a query asks for. Bare keywords, such as "dentist", are `UNKNOWN`."""
 

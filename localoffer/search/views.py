@@ -22,7 +22,7 @@ from localoffer.search.presenters import build_results
 from localoffer.search.query_string import QueryString
 from localoffer.search.unconfirmed import find_unconfirmed
 from localoffer.usage.searches import note_search
-from search.documents import HAPPENING, PLACE
+from search.documents import OUTING_KINDS
 from search.lib import dates
 from search.lib.dates import today
 from search.lib.request_cache import request_cache_scope
@@ -38,7 +38,7 @@ from signpost.inputs.csrf import get_safe_referer, require_same_origin
 # Proxies reject long headers (4 kB in nginx). Someone in crisis would get an error page instead of a helpline.
 MAX_REDIRECT_LENGTH = 2_000
 # Below a contact, "team" does not mean a sports team.
-_NO_ACTIVITIES = Preference("kind", (*HAPPENING, PLACE), refused=True)
+_NO_ACTIVITIES = Preference("kind", OUTING_KINDS, refused=True)
 
 
 @require_safe

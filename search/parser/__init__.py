@@ -3,18 +3,19 @@
 Recognisers run in order and consume the words they match, so the most specific run first: places, fixed phrases,
 prices, ages, days, then taxonomy names. The remaining words, minus filler, are the search terms.
 A query is first read as a request. If that shows it to want advice, it is read again with fewer filters.
+A wish for a day out needs no fixed phrase, because the context's classifier recognises it.
 """
 
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from search.documents import ADVICE_KINDS, HAPPENING, LEISURE_TOPIC, PLACE
+from search.documents import ADVICE_KINDS, HAPPENING, LEISURE_TOPIC, OUTING_KINDS, PLACE
 from search.lib.analysis import common_stems, stem
 from search.parser import vocabulary
 from search.parser.dates import calendar_dates
 from search.parser.dates.times import clock_times
-from search.parser.intent import asks_for_leisure, decide_intent
+from search.parser.intent import asks_for_leisure, decide_intent, is_outing, names_activity
 from search.parser.recognisers import keywords, location, time, topic
 from search.parser.recognisers.age import find_ages, find_birth_dates, find_invalid_ages
 from search.parser.recognisers.cost import find_costs
@@ -79,19 +80,23 @@ def parse_query(text: str, knowledge: ParserContext) -> ParsedQuery:
     filters = [part.preference for part in state.parts if part.preference]
     # "What is the council doing about special schools" asks neither for a school nor for advice on choosing one.
     is_about_plans = bool(find_plan_subject(text))
-    intent = Intent.UNKNOWN if is_about_plans else decide_intent(state.stream, filters)
-    wants_leisure = intent == Intent.ATTEND and asks_for_leisure(state.stream, filters)
+    purpose = knowledge.purpose_of(text)
+    intent = Intent.UNKNOWN if is_about_plans else decide_intent(state.stream, filters, purpose)
+    wants_outing = intent == Intent.ATTEND and is_outing(filters, purpose)
+    wants_leisure = wants_outing or (intent == Intent.ATTEND and asks_for_leisure(state.stream, filters))
     describes_problem = intent == Intent.ADVICE or is_about_plans
     if describes_problem or knowledge.without:
         state = _read(text, knowledge, wants_advice=describes_problem)
+    if wants_outing:
+        _prefer_places(state)
     stream = state.stream
     words = keywords.extract_keywords(state)
     parts = time.with_hours(_merge_alternatives(state.parts), state)
     preferences = list(dict.fromkeys(part.preference for part in parts if part.preference))
     if PLACE in codes_of(preferences, "kind"):
-        # The everyday words of "a day out, he gets tired" describe the family, so they are optional.
-        state.hints += [word for word in words if stem(word) in common_stems()]
-        words = [word for word in words if stem(word) not in common_stems()]
+        optional = [word for word in words if _describes_family(word, wants_outing=wants_outing)]
+        state.hints += optional
+        words = [word for word in words if word not in optional]
     explained = {at for part in parts for at in range(part.span.first, part.span.end)}
     return ParsedQuery(
         words=" ".join(words),
@@ -135,6 +140,19 @@ def _recognise(state: ParserState) -> None:
     if not state.wants_advice:
         time.read_whats_on(state)
         read_schools(state)
+
+
+def _prefer_places(state: ParserState) -> None:
+    """Read the whole query as a request for places to go, instead of any phrase in it such as "things to do"."""
+    state.parts = [part for part in state.parts if part.filter != "kind" or part.value.startswith(NEGATION_PREFIX)]
+    whole_query = Span(0, len(state.stream.words))
+    state.prefer("kind", state.known("kind", OUTING_KINDS), whole_query)
+
+
+def _describes_family(word: str, *, wants_outing: bool) -> bool:
+    """Return whether a word of "a day out, he gets tired" is about who is going, and not where."""
+    is_everyday = stem(word) in common_stems()
+    return is_everyday or (wants_outing and not names_activity(word))
 
 
 def _prefer_kinds(intent: Intent, preferences: list[Preference]) -> Iterator[Preference]:

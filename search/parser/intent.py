@@ -4,17 +4,17 @@ import re
 from collections.abc import Sequence
 from functools import cache
 
-from search.documents import HAPPENING, LEISURE_TOPIC, PLACE, PLACE_KINDS, SCHOOL
+from search.documents import HAPPENING, LEISURE_TOPIC, OUTING_KINDS, PLACE, PLACE_KINDS, SCHOOL
 from search.lib.data_files import lines, rows
 from search.parser import vocabulary
 from search.parser.tokens import TokenStream
-from search.query import Intent, Preference, codes_of
+from search.query import Intent, Preference, Purpose, codes_of
 
 # "He is 7, Saturday" states nothing but its filters.
 _INTRODUCTIONS = frozenset({"i", "im", "am", "he", "hes", "she", "shes", "is", "has", "my", "son", "daughter"})
 
 
-def decide_intent(stream: TokenStream, filters: Sequence[Preference]) -> Intent:
+def decide_intent(stream: TokenStream, filters: Sequence[Preference], purpose: Purpose | None) -> Intent:
     """Return the intent of a query, given the `filters` that were consumed from `stream` by reading it as a request."""
     text = " ".join(stream.words)
     kinds = codes_of(filters, "kind")
@@ -26,6 +26,11 @@ def decide_intent(stream: TokenStream, filters: Sequence[Preference]) -> Intent:
         return Intent.ADVICE
     if codes_of(filters, SCHOOL):
         return Intent.SCHOOL
+    if is_outing(filters, purpose):
+        return Intent.ATTEND
+    # "Where to go for a diagnosis" has only the words of a search for things to do.
+    if purpose == Purpose.HELP and _asks_for_things_to_do(filters):
+        return Intent.ADVICE
     if _asks_how(stream) and not (names_a_place or has_conditions):
         return Intent.ADVICE
     if _describes_problem(stream, is_bookable=is_bookable, has_conditions=has_conditions):
@@ -37,6 +42,15 @@ def decide_intent(stream: TokenStream, filters: Sequence[Preference]) -> Intent:
     return Intent.UNKNOWN
 
 
+def is_outing(filters: Sequence[Preference], purpose: Purpose | None) -> bool:
+    """Return whether the query is a wish for a day out, and names no other type of listing."""
+    return purpose == Purpose.OUTING and set(codes_of(filters, "kind")) <= set(OUTING_KINDS)
+
+
+def names_activity(text: str) -> bool:
+    return _has_cue("activity", text)
+
+
 def is_education_dispute(query: str) -> bool:
     """Return whether a request for advice questions what a school or the council has done."""
     text = " ".join(TokenStream(query).words)
@@ -45,9 +59,13 @@ def is_education_dispute(query: str) -> bool:
 
 def asks_for_leisure(stream: TokenStream, filters: Sequence[Preference]) -> bool:
     """Return whether the query asks for things to do, on no other topic and not for parents."""
-    if set(codes_of(filters, "kind")) - {PLACE} != set(HAPPENING) or set(codes_of(filters, "topic")) - {LEISURE_TOPIC}:
+    if not _asks_for_things_to_do(filters) or set(codes_of(filters, "topic")) - {LEISURE_TOPIC}:
         return False
     return not _has_cue("learning", " ".join(stream.words))
+
+
+def _asks_for_things_to_do(filters: Sequence[Preference]) -> bool:
+    return set(codes_of(filters, "kind")) - {PLACE} == set(HAPPENING)
 
 
 def _asks_how(stream: TokenStream) -> bool:

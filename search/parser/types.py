@@ -6,7 +6,7 @@ from datetime import date, time
 from types import MappingProxyType
 
 from search.parser.tokens import Span
-from search.query import Concept, Near, Preference, literal_concepts
+from search.query import Concept, Near, Preference, Purpose, literal_concepts
 from search.registry import SchoolBreak, Term
 
 # The prefix of a negated filter value.
@@ -59,6 +59,7 @@ class ParserContext:
 
     `places` finds locations in normalised words, and `concepts` expands synonyms. `is_a_saying` tests for a
     thesaurus phrase such as "left out". `without` holds the keys of the parts that the user has removed.
+    `purpose_of` guesses what the whole query is for.
     """
 
     today: date
@@ -71,6 +72,7 @@ class ParserContext:
     is_a_saying: Callable[[str], bool] = lambda words: False
     without: Collection[str] = ()
     outside_area_notice: Callable[[str], str] = lambda postcode: ""
+    purpose_of: Callable[[str], Purpose | None] = lambda text: None
 
     def name_of(self, facet: str, code: str) -> str:
         named = next((term.name for term in self.terms.get(facet, ()) if term.code == code), "")

@@ -36,6 +36,7 @@ from search.pipeline.schools import narrow_to_schools
 from search.query import SORTS, Near, Preference, SearchRequest, codes_of, verbatim
 from search.registry import Term
 from search.semantic import embeddings, example_phrases
+from search.semantic.purpose import classify_purpose
 
 # This many characters of a query are parsed, searched and repeated in links. Crisis detection reads beyond it, and
 # HELP_NOW carries its result to later pages.
@@ -347,6 +348,7 @@ def _parser_context(synonyms: thesaurus.Thesaurus) -> ParserContext:
         concepts=synonyms.concepts,
         is_a_saying=cache(synonyms.knows),
         outside_area_notice=geography.outside_area_notice,
+        purpose_of=cache(classify_purpose),
     )
 
 
