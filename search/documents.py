@@ -89,9 +89,10 @@ STRATEGY = "strategy"
 CONSULTATION = "consultation"
 FILE = "file"
 PRIORITY = "priority"
+BOARD = "board"
 NEWS = "news"
 OLD_NEWS = "old_news"
-PAGE_KINDS = (PAGE, TOPIC, TRANSLATION, STRATEGY, CONSULTATION, FILE, PRIORITY, NEWS, OLD_NEWS)
+PAGE_KINDS = (PAGE, TOPIC, TRANSLATION, STRATEGY, CONSULTATION, FILE, PRIORITY, BOARD, NEWS, OLD_NEWS)
 # A glossary entry is never a result. It is shown above them.
 DEFINITION = "definition"
 SITE_KINDS = (*PAGE_KINDS, DEFINITION)

@@ -10,7 +10,16 @@ from enum import StrEnum
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
-from search.documents import ADVICE_KINDS, ALL_NEEDS, CONJUNCTIVE_FACETS, MAINSTREAM, SCHEDULE_FACETS, SCHOOL, Point
+from search.documents import (
+    ADVICE_KINDS,
+    ALL_NEEDS,
+    CONJUNCTIVE_FACETS,
+    MAINSTREAM,
+    PLACE,
+    SCHEDULE_FACETS,
+    SCHOOL,
+    Point,
+)
 from search.lib import analysis
 from search.lib.language_codes import ENGLISH
 
@@ -344,6 +353,11 @@ class SearchRequest:
             self.preferences or self.themes or is_loose or len(self.concepts or literal_concepts(self.words)) > 1
         )
         return self.sort == "best" and bool(has_parts)
+
+    @property
+    def wants_places(self) -> bool:
+        """Whether the query is a wish for a day out."""
+        return PLACE in codes_of(self.preferences, "kind")
 
     @property
     def is_a_story(self) -> bool:

@@ -77,6 +77,7 @@ FIXED_FACETS: dict[str, tuple[tuple[str, str], ...]] = {
         ("decision", "Council decision"),
         ("strategy", "Strategy or plan"),
         ("priority", "Plan priority"),
+        ("board", "Board or committee"),
         ("consultation", "Consultation"),
         ("topic", "Topic"),
         ("page", "Information page"),

@@ -187,6 +187,10 @@ class Results:
         return bool(self.outing_days) or _may_be_an_outing(self.asked, self.carried)
 
     @property
+    def is_day_out(self) -> bool:
+        return self.offers_outings and self.asked.request.wants_places
+
+    @property
     def filter_form_fields(self) -> tuple[tuple[str, str], ...]:
         """The hidden fields of the filter form: every parameter that it has no visible field for."""
         facets = (*self.form.facets, *self.facets)

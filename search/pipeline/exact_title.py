@@ -1,9 +1,10 @@
 """Find the results that a query names, whatever its words parse as: "Time for You" is a name."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 from search.backends import embedded_engine, local_engine
-from search.documents import NAMES, STRATEGY, STUB, TRANSLATION
+from search.documents import BOARD, NAMES, STRATEGY, STUB, TRANSLATION
 from search.lib import analysis
 from search.lib.language_codes import ENGLISH
 from search.query import BACKFILL_THRESHOLD, Cutoff, Hit, SearchRequest, SearchResult
@@ -13,6 +14,7 @@ def find_exact_titles(result: SearchResult, request: SearchRequest) -> list[Hit]
     """Return the open results, apart from stubs, whose title or one of whose `NAMES` is the query.
 
     A query about the council's plans names each strategy that has all its words in one name, in any order.
+    Failing that, it names the boards that it finds.
     With few results, a title that contains the query also counts, unless that is one word in several titles.
     A query in another language names the pages that it finds in that language, which have no English to score.
     """
@@ -25,12 +27,25 @@ def find_exact_titles(result: SearchResult, request: SearchRequest) -> list[Hit]
     named = [hit for hit in matches if name in _list_names(hit)]
     if request.with_decisions and not named:
         named = [hit for hit in matches if hit.kind == STRATEGY and _is_named_by_words(hit, name)]
+    if not named:
+        named = [hit for hit in matches if hit.kind == BOARD]
     if stubs := named and embedded_engine().find_having("focus", (STUB,), [hit.id for hit in named]):
         return [hit for hit in named if hit.id not in stubs]
     if named or result.total >= BACKFILL_THRESHOLD:
         return named
+    return _find_within_titles(name, matches) or _find_subject(request, matches)
+
+
+def _find_within_titles(name: str, matches: Sequence[Hit]) -> list[Hit]:
     within = [hit for hit in matches if name in _normalise(hit.title)]
     return within if len(within) == 1 or len(name.split()) > 1 else []
+
+
+def _find_subject(request: SearchRequest, matches: Sequence[Hit]) -> list[Hit]:
+    """Return the results named by a query's keywords, so that adding "for my son" to a name does not lose it."""
+    if len(request.words.split()) < 2:
+        return []
+    return _find_within_titles(_normalise(request.words), matches)
 
 
 def _list_names(hit: Hit) -> list[str]:

@@ -1,4 +1,4 @@
-"""Run a search: retrieve and rank the results, then pin urgent support, a promoted result and an exact title.
+"""Run a search: retrieve and rank the results, then pin urgent support, a promoted result, an exact title and places.
 
 The order comes from the backend and `data/ranking.csv`. Correct a miss with a synonym or a training example.
 """
@@ -15,6 +15,7 @@ from search.indexing import daily_refresh, outbox
 from search.pipeline.browsing import rank_for_browsing
 from search.pipeline.definitions import find_definition
 from search.pipeline.exact_title import find_exact_titles
+from search.pipeline.leading_places import find_leading_places
 from search.pipeline.promotions import add_promoted
 from search.pipeline.sessions import find_ended, recount_facets, require_same_session, require_same_venue
 from search.pipeline.site_pages import include_pages
@@ -78,8 +79,8 @@ def execute_search(request: SearchRequest, *, relevant_only: bool = False) -> Se
     pinned = add_promoted(find_support(request, assessment), selected)
     if assessment.is_emergency:  # An editor may have promoted a club for one of the words.
         pinned = tuple(hit for hit in pinned if hit.kind not in HAPPENING)
-    titles = find_exact_titles(result, request)
-    result = _put_first(pinned, titles, result)
+    leaders = [*find_exact_titles(result, request), *find_leading_places(request)]
+    result = _put_first(pinned, leaders, result)
 
     unlisted = ""
     if relevant_only and not (pinned or assessment.urgent):
@@ -100,15 +101,15 @@ def execute_search(request: SearchRequest, *, relevant_only: bool = False) -> Se
     )
 
 
-def _put_first(pinned: Sequence[Hit], titles: Sequence[Hit], result: SearchResult) -> SearchResult:
-    """Return the page with `pinned` and `titles` at the top of page 1, and left out of later pages.
+def _put_first(pinned: Sequence[Hit], leaders: Sequence[Hit], result: SearchResult) -> SearchResult:
+    """Return the page with `pinned` and `leaders` at the top of page 1, and left out of later pages.
 
     Page 1 grows to make room, so no result is lost, and the total and the number of pages do not change. A pinned
     result that the search did not find is not counted.
     """
-    found = {hit.id: hit for hit in (*titles, *result.hits)}
+    found = {hit.id: hit for hit in (*leaders, *result.hits)}
     first = {
-        hit.id: found.get(hit.id, hit._replace(matched_all_words=False, only_fills=True)) for hit in (*pinned, *titles)
+        hit.id: found.get(hit.id, hit._replace(matched_all_words=False, only_fills=True)) for hit in (*pinned, *leaders)
     }
     rest = tuple(hit for hit in result.hits if hit.id not in first)
     if result.page > 1:

@@ -12,6 +12,7 @@ from search.backends.embedded.columns import Bits, Columns, row_bits, rows_of, u
 from search.backends.embedded.cutoff import CONFIDENT_SIMILARITY, SOME_WORDS_SIMILARITY
 from search.backends.embedded.matching import ConceptMatcher, having_all
 from search.documents import (
+    BOARD,
     CONSULTATION,
     DEFINITION,
     FILE,
@@ -48,7 +49,8 @@ def match_pages(db: sqlite3.Connection, columns: Columns, request: SearchRequest
     full = matcher.with_all()
     pages = full & _of_kind(columns, *PAGE_KINDS) & ~_of_kind(columns, FILE)
     if not request.with_decisions:
-        pages &= ~_of_kind(columns, PRIORITY)  # Its title names a subject on which a family wants help, not a plan.
+        # Their titles name subjects on which a family wants help, such as wellbeing.
+        pages &= ~_of_kind(columns, PRIORITY, BOARD)
     if request.language != ENGLISH:
         pages &= ~_of_kind(columns, TRANSLATION)  # These come from `match_translations`.
     if request.intent == Intent.ADVICE and request.is_a_story and not request.with_decisions:
