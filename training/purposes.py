@@ -2,7 +2,7 @@
 
     python -m training.purposes
 
-This is deterministic and takes a minute. Rerun it after `training.embedding_table`, which changes the word vectors.
+This is deterministic and takes a minute. Rerun it after `training.topics`, whose model gives it part of its input.
 """
 
 from collections.abc import Iterator

@@ -1,7 +1,7 @@
 """Tell a wish for a day out from a search for an activity or for help, however each is worded.
 
-A softmax classifier reads the sentence encoder's shared layers and the query's word vector. `training.purposes` builds
-`data/purpose_weights.npz`.
+A softmax classifier reads the sentence encoder's shared layers, the query's word vector and its topics.
+`training.purposes` builds `data/purpose_weights.npz`.
 """
 
 import logging
@@ -11,7 +11,7 @@ import numpy as np
 
 from search.lib.analysis import DATA
 from search.query import Purpose
-from search.semantic import embeddings, shared_layers
+from search.semantic import embeddings, shared_layers, topics
 from search.semantic.onnx_model import Floats
 
 logger = logging.getLogger(__name__)
@@ -47,7 +47,9 @@ def extract_features(text: str) -> Floats:
     vector = embeddings.word_vector(text)
     if vector is None:
         vector = np.zeros(embeddings.DIMENSIONS, np.float32)
-    return np.concatenate([sentence / np.linalg.norm(sentence), vector])
+    unit_sentence = sentence / np.linalg.norm(sentence)
+    unit_topics = np.sqrt(topics.probabilities(vector))
+    return np.concatenate([unit_sentence, vector, unit_topics])
 
 
 @cache

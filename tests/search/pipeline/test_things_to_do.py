@@ -1,14 +1,23 @@
 """A search for things to do lists leisure, and leads with it."""
 
+import csv
+from collections import Counter
 from datetime import datetime, timedelta
+from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
+from search import registry
 from search.backends import engine
 from search.bootstrap import set_up_synonyms
 from search.documents import ENDING, HAS_WAIT, NO_SPACES
 from search.lib import dates
-from tests.search.support.queries import find_ids
+from search.query import Intent
+from search.semantic import purpose
+from tests.search.support.queries import find_ids, run_search
+
+HELD_OUT = Path(__file__).parents[1] / "data" / "outings_held_back.csv"
 
 
 @pytest.fixture
@@ -113,3 +122,49 @@ def test_the_thing_named_outranks_a_match_for_only_a_filter(db, source):
 
     assert find_ids("after school club")[0] == "care"
     assert find_ids("softplay")[0] == "play"
+
+
+@pytest.mark.parametrize("query", ["somewhere to take grandad and the kids", "a nice trip for us and my teenager"])
+def test_a_wish_leads_with_places_whoever_is_going(places, source, query):
+    source.put("kinship", "Grandad and teenager trips", kind="activity")
+    engine().put("memory", source.values())
+
+    assert set(find_ids(query)[:3]) == {"barn", "park", "libraries"}
+
+
+def test_a_wish_can_be_searched_for_as_typed(places):
+    query = "a nice trip for us and my teenager"
+
+    assert run_search(query).request.wants_places
+    assert not run_search(query, without="kind:activity").request.wants_places
+
+
+@pytest.mark.parametrize(
+    "query", ["what happens when she turns 16", "where to go for a second opinion on his epilepsy"]
+)
+def test_a_question_is_not_an_outing(places, query):
+    request = run_search(query).request
+
+    assert request.intent == Intent.ADVICE
+    assert not request.wanted_codes("kind")
+
+
+def test_a_day_out_is_found_by_its_phrase_if_the_classifier_fails(places, monkeypatch):
+    monkeypatch.setattr(purpose, "probabilities", Mock(side_effect=OSError))
+
+    assert set(find_ids("days out")[:3]) == {"barn", "park", "libraries"}
+
+
+@pytest.mark.evaluation
+def test_held_out_wishes_find_places_and_questions_do_not(demonstration, own_index):
+    engine().replace_all(registry.all_documents())
+    right = Counter()
+    for row in csv.DictReader(HELD_OUT.read_text(encoding="utf-8").splitlines()):
+        response = run_search(row["query"])
+        if row["purpose"] == "outing":
+            right["outing"] += any("is_place" in hit.card for hit in response.result.hits[:3])
+        else:
+            right["help"] += "event" not in response.request.wanted_codes("kind")
+
+    assert right["outing"] >= 34  # of 40
+    assert right["help"] >= 26  # of 30
