@@ -64,14 +64,13 @@ def asks_for_leisure(stream: TokenStream, filters: Sequence[Preference]) -> bool
     return not _has_cue("learning", " ".join(stream.words))
 
 
-<<<<<<< HEAD
 def _asks_for_things_to_do(filters: Sequence[Preference]) -> bool:
     return set(codes_of(filters, "kind")) - {PLACE} == set(HAPPENING)
-=======
+
+
 def is_bookable_name(words: str) -> bool:
     """Return whether the words are just the name of an activity or of something to book: "judo", "barber"."""
     return any(_compile_cue(name).fullmatch(words) for name in ("activity", "bookable"))
->>>>>>> words
 
 
 def _asks_how(stream: TokenStream) -> bool:

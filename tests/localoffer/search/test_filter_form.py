@@ -163,3 +163,12 @@ def test_places_can_be_indoors(client, mazes):
 def test_places_that_suit_every_child_come_first(client, mazes):
     assert get_titles(page(client, PLACES, age="7 and 13")) == ["Hedge maze", "Mirror maze", "Level maze"]
     assert "Level maze" not in get_titles(page(client, PLACES, age="12 and 13"))
+
+
+def test_a_wish_for_a_day_out_leads_to_places_with_its_filters(client, mazes):
+    results = page(client, SEARCH, q="a free trip somewhere nice with my 7 year old", access="step_free")
+
+    link = results.find("a", string="See places to go, with opening hours and access")
+
+    assert urlsplit(link["href"]).path == PLACES
+    assert read_query(link) == {"age": ["7"], "cost": ["free"], "access": ["step_free"]}

@@ -41,3 +41,12 @@ def test_phrase_in_several_titles_pins_them_all():
         "Bus pass desk",
         "Get a bus pass",
     ]
+
+
+def test_a_name_is_still_pinned_inside_a_sentence():
+    hits = tuple(Hit(title, "service", title, "/", "", "place") for title in ("School travel", "Bus pass desk"))
+    request = SearchRequest("bus pass", question="bus pass for my disabled son")
+
+    named = find_exact_titles(SearchResult(2, 1, 1, hits), request)
+
+    assert [hit.title for hit in named] == ["Bus pass desk"]
