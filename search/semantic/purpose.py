@@ -19,7 +19,8 @@ logger = logging.getLogger(__name__)
 WEIGHTS = DATA / "purpose_weights.npz"
 # In the classifier's order.
 PURPOSES = (Purpose.OUTING, Purpose.ACTIVITY, Purpose.HELP)
-MIN_PROBABILITY = 0.7
+# Help needs more, because most examples are of help, and it overrules a phrase such as "what's on".
+MIN_PROBABILITIES = {Purpose.OUTING: 0.7, Purpose.ACTIVITY: 0.7, Purpose.HELP: 0.85}
 
 
 def classify_purpose(text: str) -> Purpose | None:
@@ -29,9 +30,10 @@ def classify_purpose(text: str) -> Purpose | None:
     except Exception:
         logger.exception("The purpose classifier failed; reading the query by its phrases alone.")
         return None
-    if shares.max() < MIN_PROBABILITY:
+    likeliest = PURPOSES[int(shares.argmax())]
+    if shares.max() < MIN_PROBABILITIES[likeliest]:
         return None
-    return PURPOSES[int(shares.argmax())]
+    return likeliest
 
 
 def probabilities(text: str) -> Floats:
