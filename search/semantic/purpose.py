@@ -19,8 +19,8 @@ logger = logging.getLogger(__name__)
 WEIGHTS = DATA / "purpose_weights.npz"
 # In the classifier's order.
 PURPOSES = (Purpose.OUTING, Purpose.ACTIVITY, Purpose.HELP)
-# Help needs more, because most examples are of help, and it overrules a phrase such as "what's on".
-MIN_PROBABILITIES = {Purpose.OUTING: 0.7, Purpose.ACTIVITY: 0.7, Purpose.HELP: 0.85}
+# A wrong outing hides the answer, and a wrong request for help overrules a phrase such as "what's on".
+MIN_PROBABILITIES = {Purpose.OUTING: 0.8, Purpose.ACTIVITY: 0.7, Purpose.HELP: 0.85}
 
 
 def classify_purpose(text: str) -> Purpose | None:
