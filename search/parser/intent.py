@@ -29,7 +29,7 @@ def decide_intent(stream: TokenStream, filters: Sequence[Preference], purpose: P
     if is_outing(filters, purpose):
         return Intent.ATTEND
     # "Where to go for a diagnosis" has only the words of a search for things to do.
-    if purpose == Purpose.HELP and _asks_for_things_to_do(filters):
+    if purpose == Purpose.HELP and _asks_for_things_to_do(filters) and not has_conditions:
         return Intent.ADVICE
     if _asks_how(stream) and not (names_a_place or has_conditions):
         return Intent.ADVICE
