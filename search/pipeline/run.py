@@ -14,9 +14,9 @@ from search.documents import HAPPENING
 from search.indexing import daily_refresh, outbox
 from search.pipeline.browsing import rank_for_browsing
 from search.pipeline.definitions import find_definition
-from search.pipeline.exact_title import find_exact_titles
-from search.pipeline.leading_places import find_leading_places
-from search.pipeline.promotions import add_promoted
+from search.pipeline.pins.exact_title import find_exact_titles
+from search.pipeline.pins.leading_places import find_leading_places
+from search.pipeline.pins.promotions import add_promoted
 from search.pipeline.sessions import find_ended, recount_facets, require_same_session, require_same_venue
 from search.pipeline.site_pages import include_pages
 from search.pipeline.unknown_facts import mark_unknown_facts

@@ -1,0 +1,1 @@
+"""Find the results that go first, whatever their score."""
