@@ -63,6 +63,8 @@ PLACE_KINDS = ("activity", "event", "childcare", "setting")
 HAPPENING = ("activity", "event")
 # The second `kind` code of a listing that is a place to go, such as a park or a museum.
 PLACE = "place"
+# The kinds that answer a wish for a day out.
+OUTING_KINDS = (*HAPPENING, PLACE)
 # The `access` code of a venue that is under cover.
 INDOORS = "indoors"
 LEISURE_TOPIC = "things-to-do"
@@ -87,9 +89,10 @@ STRATEGY = "strategy"
 CONSULTATION = "consultation"
 FILE = "file"
 PRIORITY = "priority"
+BOARD = "board"
 NEWS = "news"
 OLD_NEWS = "old_news"
-PAGE_KINDS = (PAGE, TOPIC, TRANSLATION, STRATEGY, CONSULTATION, FILE, PRIORITY, NEWS, OLD_NEWS)
+PAGE_KINDS = (PAGE, TOPIC, TRANSLATION, STRATEGY, CONSULTATION, FILE, PRIORITY, BOARD, NEWS, OLD_NEWS)
 # A glossary entry is never a result. It is shown above them.
 DEFINITION = "definition"
 SITE_KINDS = (*PAGE_KINDS, DEFINITION)

@@ -10,7 +10,16 @@ from enum import StrEnum
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
-from search.documents import ADVICE_KINDS, ALL_NEEDS, CONJUNCTIVE_FACETS, MAINSTREAM, SCHEDULE_FACETS, SCHOOL, Point
+from search.documents import (
+    ADVICE_KINDS,
+    ALL_NEEDS,
+    CONJUNCTIVE_FACETS,
+    MAINSTREAM,
+    PLACE,
+    SCHEDULE_FACETS,
+    SCHOOL,
+    Point,
+)
 from search.lib import analysis
 from search.lib.language_codes import ENGLISH
 
@@ -20,6 +29,14 @@ MAX_VERBATIM_WORDS = 6
 _NEGATIONS = frozenset({"no", "not", "without"})
 # A longer query about a need describes a situation, which similarity ranks better.
 MAX_NEED_WORDS = 4
+
+
+class Purpose(StrEnum):
+    """The reason for a query, as `search.semantic.purpose` guesses it from the whole sentence."""
+
+    OUTING = "outing"  # Somewhere for a day out, with no particular place or activity named.
+    ACTIVITY = "activity"
+    HELP = "help"
 
 
 class Intent(StrEnum):
@@ -336,6 +353,11 @@ class SearchRequest:
             self.preferences or self.themes or is_loose or len(self.concepts or literal_concepts(self.words)) > 1
         )
         return self.sort == "best" and bool(has_parts)
+
+    @property
+    def wants_places(self) -> bool:
+        """Whether the query is a wish for a day out."""
+        return PLACE in codes_of(self.preferences, "kind")
 
     @property
     def is_a_story(self) -> bool:
