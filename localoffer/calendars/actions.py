@@ -95,7 +95,7 @@ def _record_dates(feed: CalendarFeed, entries: list[dict[str, Any]]) -> None:
     if before == (session.calendar_dates, model_to_dict(session, NO_TIMES)):
         # A quiet night adds no version and sends no webhook.
         Schedule.objects.filter(pk=session.pk).update(calendar_read_on=session.calendar_read_on)
-        outbox.enqueue(SERVICE, [locked.service.pk])
+        outbox.enqueue(SERVICE, [str(locked.service.pk)])
     else:
         session.save_as(None, CALENDAR_READ)
     locked.problem = ""
@@ -116,7 +116,7 @@ def _record_problem(feed: CalendarFeed, problem: str) -> None:
         notify_staff(None, "change_calendarfeed", f"{subject}: {locked.service}", message, path)
     locked.problem = problem
     locked.save()
-    outbox.enqueue(SERVICE, [locked.service.pk])  # so that its search result gains the warning
+    outbox.enqueue(SERVICE, [str(locked.service.pk)])  # so that its search result gains the warning
 
 
 def _lock(feed: CalendarFeed) -> CalendarFeed | None:

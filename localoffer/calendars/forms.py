@@ -15,7 +15,7 @@ class AddressField(forms.URLField):
 
     def to_python(self, value: Any) -> Any:
         """Accept the `webcal://` address that Apple's and Outlook's calendars give."""
-        address = super().to_python(value)
+        address = super().to_python(value) or ""
         scheme, _, rest = address.partition("://")
         return f"https://{rest}" if scheme.lower() == "webcal" else address
 

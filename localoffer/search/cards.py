@@ -202,6 +202,6 @@ def _load_opening_times() -> dict[str, list[Schedule]]:
     is_of_place = Q(service__is_place_to_go=True) | Q(service_at_location__service__is_place_to_go=True)
     listing_id = Coalesce("service", "service_at_location__service")
     by_listing: dict[str, list[Schedule]] = defaultdict(list)
-    for schedule in split_dates(Schedule.objects.filter(is_of_place).annotate(listing_id=listing_id)):
-        by_listing[str(schedule.listing_id)].append(schedule)
+    for schedule in Schedule.objects.filter(is_of_place).annotate(listing_id=listing_id):
+        by_listing[str(schedule.listing_id)].extend(split_dates([schedule]))
     return dict(by_listing)
