@@ -78,6 +78,7 @@ EXCUSED = {
         "changes:detail",
         "check_times:listing",
         "check_times:question",
+        "reviews:answer",
     ),
     "Saving makes a new record, which cannot be read back at the same URL.": (
         "governance_admin:act decision correct-record",
