@@ -76,7 +76,7 @@ def import_tracker(council):
     select(page, "Import actions")
     fill(page, {"CSV or Excel file": path})
     select(page, "Preview import")
-    page.get_by_label(INTERNSHIPS).fill("July 2028")
+    page.get_by_label("Due date for every action marked “TBC”").fill("July 2028")
     save(page, "Preview import")
     save(page, "Import actions")
 
