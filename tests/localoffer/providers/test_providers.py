@@ -157,6 +157,7 @@ def get_provider_urls(slug: str) -> list[str]:
     names = ("listing", "confirm", "dates", "availability", "change", "check", "preview", "discard")
     result = [url_for(f"provider-{name}", slug) for name in names]
     result += [url_for("provider-change-page", slug, code) for code, _ in editable_fields.PAGES]
+    result += [url_for("provider-calendar", slug), url_for("provider-calendar-remove", slug, 1)]
     return [*result, url_for("provider-withdraw", slug, 1)]
 
 
@@ -170,7 +171,7 @@ def test_provider_urls_reject_other_providers_and_anonymous_users(
     }
     other = Service.objects.get(name="Sleep clinic")
     before = str(list(Service.objects.order_by("pk").values()))
-    assert len(named) == 10
+    assert len(named) == 12
     for mine, theirs in zip(get_provider_urls(swimming.slug), get_provider_urls(other.slug), strict=True):
         for url, who, status in ((theirs, signed_in, 404), (mine, Client(), 302)):
             for response in (
