@@ -82,7 +82,7 @@ def record_wrong_outcome(council):
     page = meetings.open_task(council, "clerk", "Record the board’s decision", TITLE)
     fill(page, {"Outcome": "Deferred", "Resolution": "That the item be deferred.", "Link to the minutes": MINUTES})
     save(page, "Record their decision")
-    assert "Deferred on 28 February 2028" in read(council.visitor(PUBLIC_URL))
+    assert "Deferred on 28 February 2028" in read(council.visitor(f"{PUBLIC_URL}versions-and-approval/"))
     open_tab(page, "Decisions")
     select(page, f"{BOARD}: deferred")
     select(page, "Correct")
