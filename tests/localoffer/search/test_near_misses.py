@@ -56,7 +56,8 @@ def test_each_filter_gives_the_number_of_results_beside_it(client, query):
         number = int(re.findall(r"\d+", text(soup.find("label", {"for": box["id"]})))[-1])
         filtered = page(client, q=query, **{box["name"]: box["value"]})
         if not number:
-            assert box["name"] in ("cost", "access")  # the shared fields are always offered
+            # The shared fields are always offered, and so is whatever the query ticked.
+            assert box["name"] in ("cost", "access") or box.has_attr("checked")
             assert not re.search(r"\d result", text(filtered.h1))
             continue
         suggestions = re.findall(r"(\d+) suggestion", text(filtered.h1))
