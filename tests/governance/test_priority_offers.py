@@ -87,7 +87,8 @@ def test_a_plan_takes_its_strategys_priorities_and_is_matched_to_them(cast, lead
     content.add_action(priority=first, title="Recruit", due_on=year.ends_on, by=cast.lead)
     content.add_action(priority=second, title="Train", due_on=year.ends_on, by=cast.lead)
     approval_rounds.adopt(cast, year.edition)
-    assert load_delivery(edition.document_id, timezone.localdate()).matched_to("Good jobs") == [second]
+    matched = load_delivery(edition.document_id, timezone.localdate()).matched_to("Good jobs")
+    assert [priority for priority, _ in matched] == [second]
 
 
 def test_saving_a_plans_links_keeps_its_matches_to_a_draft(cast, lead, edition, year):

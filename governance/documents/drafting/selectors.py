@@ -114,6 +114,7 @@ def list_own_drafts(user: Any) -> list[Edition]:
         Edition.objects.filter(Q(page__owner=user) | Q(page__in=edited) | Q(Exists(sent)))
         .filter(state__in=(EditionState.DRAFTING, EditionState.IN_GOVERNANCE, EditionState.ADOPTED))
         .exclude(document__overseen_by__in=get_led_bodies(user))
+        .select_related("document")
         .order_by("-pk")
     )
     return [edition for edition in editions if can_read_draft(edition, user)]

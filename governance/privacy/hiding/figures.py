@@ -46,9 +46,12 @@ class FigureReader:
         with unredacted():
             return self._find_own()
 
-    @cached_property
+    @property
     def visible(self) -> frozenset[int] | None:
-        """Those, and the public indicators."""
+        """Those, and the public indicators.
+
+        It is read each time, so that a cached result depends on it. Django runs no query for an empty set.
+        """
         return None if self.own is None else self.own | _list_public_indicators()
 
 
