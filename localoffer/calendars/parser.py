@@ -80,7 +80,9 @@ def _is_cancelled(event: Any) -> bool:
 
 def _check_rules(component: Any) -> None:
     """Refuse a rule that repeats within a day, before any time is spent on it."""
-    for rule in component.rrules if "RRULE" in component else ():
+    if "RRULE" not in component:
+        return
+    for rule in component.rrules:
         has_several_times = any(len(rule.get(part, ())) > 1 for part in ("BYHOUR", "BYMINUTE", "BYSECOND"))
         if has_several_times or rule["FREQ"][0] not in FREQUENCIES:
             raise TooManyDatesError

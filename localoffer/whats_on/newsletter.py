@@ -1,4 +1,4 @@
-"""What's on for a whole period, as a list to paste into an email."""
+"""Build the list of a whole period's sessions that staff paste into an email."""
 
 from collections import defaultdict
 from collections.abc import Sequence
