@@ -7,6 +7,7 @@ import chardet
 import webencodings
 from bs4.dammit import EncodingDetector
 from chardet.registry import lookup_encoding
+from django.dispatch import Signal
 
 from .limits import LimitError
 
@@ -15,6 +16,9 @@ WINDOWS = "cp1252"
 # Excel saves plain "CSV" in these, on Windows and on a Mac.
 EXCEL = (WINDOWS, "mac-roman")
 _SAVE_AS_UTF_8 = "Save it as UTF-8 text (“CSV UTF-8” in Excel) and try again"
+
+# Sent with the `text` of a file that is not Unicode, so its accents may be wrong.
+encoding_guessed = Signal()
 
 
 def detect_encoding(data: bytes, others: Sequence[str] = EXCEL) -> str:
@@ -31,14 +35,17 @@ def detect_encoding(data: bytes, others: Sequence[str] = EXCEL) -> str:
 
 def read_text(data: bytes) -> str:
     """Decode a file that the user can save again. Raises LimitError if it is not text, or is damaged."""
+    encoding = detect_encoding(data)
     try:
-        text = data.decode(detect_encoding(data))
+        text = data.decode(encoding)
     except UnicodeDecodeError:
         raise LimitError(
             f"has characters that cannot be read. Check that it is the right file. {_SAVE_AS_UTF_8}",
             code="bad_encoding",
         ) from None
     check_is_text(text)
+    if encoding in EXCEL:
+        encoding_guessed.send(sender=None, text=text)
     return text
 
 

@@ -1,4 +1,4 @@
-"""Show a few of a file's accented words in a preview, so that its reader notices a wrong encoding."""
+"""Show a few of a file's accented words, so that the person who imports it notices a wrong encoding."""
 
 import re
 from typing import IO
@@ -23,8 +23,13 @@ def warn_about_accents(file: IO[bytes]) -> list[str]:
     encoding = detect_encoding(data)
     if encoding not in EXCEL:
         return []
-    words = ", ".join(_list_accented_words(data.decode(encoding, "replace")))
-    advice = "If one looks wrong, save the file as UTF-8 (“CSV UTF-8” in Excel) and upload it again."
+    return describe_accents(data.decode(encoding, "replace"))
+
+
+def describe_accents(text: str) -> list[str]:
+    """Return a warning with a few of the text's accented words, if it has any."""
+    words = ", ".join(_list_accented_words(text))
+    advice = "If one looks wrong, save the file as UTF-8 (“CSV UTF-8” in Excel) and import it again."
     return [f"Check the accents and symbols in these words: {words}. {advice}"] if words else []
 
 

@@ -12,6 +12,7 @@ from cms.integrations.plan_listings import LocalOfferDirectory
 from cms.models import User
 from cms.redirects.listings import find_listing_url
 from localoffer.exceptions import ActionError
+from localoffer.imports.actions.plan import is_empty
 from localoffer.imports.actions.run import import_services
 from localoffer.imports.actions.undo import undo as undo_import
 from localoffer.imports.diff import Difference
@@ -325,9 +326,10 @@ def test_changed_row_of_a_merged_duplicate_is_reported(user) -> None:
     import_csv(first)
     merge(duplicate=get_listing("Quince Youth Club"), kept=get_listing("Quince Club"), by=user)
 
-    assert import_csv(first).trouble == ""
-    assert (
-        "Quince Youth Club: this row has changed since it was merged into “Quince Club”" in import_csv(second).trouble
-    )
+    assert is_empty(import_csv(first))
+    plan = import_csv(second)
+    # A scheduled import discards an empty plan unseen.
+    assert not is_empty(plan)
+    assert "merged into “Quince Club”" in plan.rows.get(name="Quince Youth Club").reason
     table = csv_table.rows(BytesIO(second.encode()), source="table", columns={})
     assert import_services(table, source="table").held_back == 1

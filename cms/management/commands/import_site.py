@@ -16,7 +16,7 @@ from cms.site_import.progress import CancelledError, Progress
 from cms.site_import.report import iter_report
 from cms.site_import.sources.addresses import get_host
 from cms.site_import.sources.web import clean_url
-from signpost.cli.base import QuickStartCommand
+from signpost.cli.importing import ImportCommand
 from signpost.cli.progress import show_steps
 from signpost.inputs.bounded_readers import read_file
 from signpost.inputs.exceptions import UnreadableInputError
@@ -25,7 +25,7 @@ from signpost.inputs.text import read_text
 from signpost.pages.approval import is_approval_required
 
 
-class Command(QuickStartCommand):
+class Command(ImportCommand):
     help = "Import an old website's pages and files as drafts. A page that someone has edited is never overwritten."
 
     def add_arguments(self, parser: CommandParser) -> None:

@@ -10,11 +10,11 @@ from tqdm import tqdm
 from governance.core.ledger.actors import Command as ByCommand
 from governance.decisions.imports.actions import ImportResult, import_decisions
 from governance.decisions.imports.decisions_table import HEADINGS, read_file
-from signpost.cli.base import QuickStartCommand
+from signpost.cli.importing import ImportCommand
 from signpost.inputs.exceptions import UnreadableInputError
 
 
-class Command(QuickStartCommand):
+class Command(ImportCommand):
     help = f"Import past decisions from a CSV file or Excel workbook with the columns {', '.join(HEADINGS)}."
 
     def add_arguments(self, parser: CommandParser) -> None:

@@ -14,12 +14,12 @@ from governance.indicators import actions
 from governance.indicators.imports import dfe, units
 from governance.management.arguments import iso_date
 from governance.models import Indicator
-from signpost.cli.base import QuickStartCommand
+from signpost.cli.importing import ImportCommand
 from signpost.dates import format_date
 from signpost.inputs.exceptions import UnreadableInputError
 
 
-class Command(QuickStartCommand):
+class Command(ImportCommand):
     help = "Import one column of a Department for Education table. Create a public indicator if the slug is new."
 
     def add_arguments(self, parser: CommandParser) -> None:

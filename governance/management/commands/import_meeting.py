@@ -11,7 +11,7 @@ from governance.core.ledger.actors import Command as ByCommand
 from governance.exceptions import ActionError
 from governance.meetings.imports import moderngov
 from governance.meetings.imports.actions import import_meeting
-from signpost.cli.base import QuickStartCommand
+from signpost.cli.importing import ImportCommand
 from signpost.dates import format_date
 from signpost.inputs import bounded_readers, limits
 from signpost.inputs.exceptions import UnreadableInputError
@@ -20,7 +20,7 @@ from signpost.inputs.limits import LimitError
 TIMEOUT = 30  # seconds
 
 
-class Command(QuickStartCommand):
+class Command(ImportCommand):
     help = "Import a meeting from Modern.gov, given a saved GetMeeting response or its URL."
 
     def add_arguments(self, parser: CommandParser) -> None:

@@ -262,8 +262,8 @@ class _PlanBuilder:
         for parsed in reader.batches():
             batch = Batch(self._match_categories(parsed), self.source, self.terms, suggester=self.suggester, lock=False)
             batch.compare()
-            for line in batch.merged_changes:
-                self.warnings.add(line)
+            for name, error in batch.merged_changes:
+                self._reject(name, error)
             if self.hides_at_once:
                 hide_before_review(batch)
             values = {listing.source_id: value for value, listing in parsed}
@@ -286,7 +286,7 @@ class _PlanBuilder:
             self._save_rows(planned)
             self.plan.added += sum(row.kind == RowKind.ADD for row in planned)
             self.plan.changed += sum(row.kind == RowKind.CHANGE for row in planned)
-            self.plan.unchanged += len(parsed) - len(planned)
+            self.plan.unchanged += len(parsed) - len(planned) - len(batch.merged_changes)
             self._flush_errors()
         self._flush_errors()
         self._find_gone(reader)

@@ -185,9 +185,9 @@ class _ImportRun:
             if not self.dry_run:
                 record_changes(batch.touched)
         self._report_hidden_sessions(batch)
-        for line in batch.merged_changes:
+        for name, error in batch.merged_changes:
             self.outcome.held_back += 1
-            self.log_warning(line)
+            self.log_warning(f"warning {name}: this row {error.reason}")
         self.outcome.added += batch.count(ADDED)
         self.outcome.changed += batch.count(CHANGED)
         self.outcome.unchanged += batch.count(UNCHANGED)

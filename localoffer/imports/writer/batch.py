@@ -9,6 +9,7 @@ from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import models
 
 from localoffer.imports.diff import Difference, format_value
+from localoffer.imports.exceptions import InvalidRowError
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import HIDDEN_ADDRESSES, Listing
 from localoffer.imports.writer.bulk_history import create_with_history, update_with_history
@@ -16,7 +17,7 @@ from localoffer.imports.writer.change_set import ChangeSet
 from localoffer.imports.writer.comparison import Comparison
 from localoffer.imports.writer.merged import (
     HIDDEN_DIFFERENCE,
-    describe_change,
+    build_change_error,
     has_changed,
     hide_merged_details,
     hides_more,
@@ -70,8 +71,8 @@ class Batch:
         self.touched: set[UUID] = set()
         # Merged duplicates of which the source has just hidden something.
         self.merged_to_hide: list[ComparisonResult] = []
-        # A warning for each merged duplicate whose row has changed.
-        self.merged_changes: list[str] = []
+        # The name and error of each merged duplicate whose row has changed.
+        self.merged_changes: list[tuple[str, InvalidRowError]] = []
 
     def count(self, outcome: str) -> int:
         return sum(result.outcome == outcome for result in self.results)
@@ -121,7 +122,7 @@ class Batch:
             result.differences.append(HIDDEN_DIFFERENCE)
             self.merged_to_hide.append(result)
         if has_changed(result.listing, record):
-            self.merged_changes.append(describe_change(result.listing, record))
+            self.merged_changes.append((result.listing.name, build_change_error(record)))
 
     def _add_suggestions(self, result: ComparisonResult) -> None:
         listing = result.listing

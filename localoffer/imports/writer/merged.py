@@ -8,6 +8,7 @@ from uuid import UUID
 from django.db.models import Q
 
 from localoffer.imports.diff import Difference
+from localoffer.imports.exceptions import InvalidRowError
 from localoffer.imports.types import HIDDEN_ADDRESSES, Listing, digest
 from localoffer.imports.writer.nameless_contacts import is_nameless
 from localoffer.imports.writer.privacy import hide_confidential_addresses
@@ -32,12 +33,13 @@ def has_changed(listing: Listing, record: SourceRecord) -> bool:
     return any(digests[name] != record.said.get(name) for name in digests.keys() - _UNPUBLISHED)
 
 
-def describe_change(listing: Listing, record: SourceRecord) -> str:
-    """Return the warning about a changed row."""
-    return (
-        f"warning {listing.name}: this row has changed since it was merged into “{record.service.merged_into}”. "
+def build_change_error(record: SourceRecord) -> InvalidRowError:
+    """Return the reason that a changed row is not imported."""
+    reason = (
+        f"has changed since it was merged into “{record.service.merged_into}”. "
         "Edit that listing, and remove the row from the source or undo the merge"
     )
+    return InvalidRowError("row", reason, code="merged")
 
 
 def hides_more(listing: Listing, record: SourceRecord) -> bool:

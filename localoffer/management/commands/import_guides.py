@@ -7,11 +7,11 @@ from django.core.management.base import CommandParser
 
 from localoffer.guides.importer import MissingIndexPageError, import_guides
 from localoffer.imports.actions.run import ImportCounts
-from signpost.cli.base import QuickStartCommand
+from signpost.cli.importing import ImportCommand
 from signpost.storage_errors import is_disk_full
 
 
-class Command(QuickStartCommand):
+class Command(ImportCommand):
     help = "Import and publish guides from a folder of Markdown files with front matter."
 
     def add_arguments(self, parser: CommandParser) -> None:

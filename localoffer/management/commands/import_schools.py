@@ -12,12 +12,12 @@ from localoffer.imports.schools.extract import read_extract
 from localoffer.imports.sections import summarize_schools
 from localoffer.models import ImportPlan, Outcome, RowKind
 from localoffer.models.imports import NEW_URN
-from signpost.cli.base import QuickStartCommand
+from signpost.cli.importing import ImportCommand
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.transactions import discard_writes
 
 
-class Command(QuickStartCommand):
+class Command(ImportCommand):
     help = (
         "Import schools from a Get Information About Schools (GIAS) file. Details that were confirmed or edited "
         "locally are not overwritten. The import can be undone under Imports in the admin."

@@ -14,11 +14,11 @@ from localoffer.imports.formats.warnings import WarningLog
 from localoffer.imports.sources import is_feed, rows
 from localoffer.imports.term_mapping import InvalidMappingError, Terms, load_mapping
 from localoffer.models import Source
-from signpost.cli.base import QuickStartCommand
+from signpost.cli.importing import ImportCommand
 from signpost.inputs.exceptions import UnreadableInputError
 
 
-class Command(QuickStartCommand):
+class Command(ImportCommand):
     help = (
         "Import services from a file (Open Referral UK or Outpost JSON, NDJSON, CSV or Excel) or a feed URL. Details that "
         "were confirmed or edited locally are not overwritten. The import can be undone under Imports in the admin."

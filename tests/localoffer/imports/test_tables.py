@@ -3,11 +3,13 @@
 import io
 import json
 from datetime import time
+from io import StringIO
 from pathlib import Path
 from typing import Any
 from uuid import NAMESPACE_URL, uuid5
 
 import pytest
+from django.core.management import call_command
 from django.test import Client
 
 from localoffer.imports.actions.run import import_services
@@ -357,6 +359,17 @@ def test_cells_are_normalised(tmp_path: Path) -> None:
     written = write_csv(tmp_path / "written.csv", "Name;Price;Website\nCafe\u0301\u00a0Lumie\u0300re;3,50;#N/A\n")
 
     assert list(rows(plain, source="a table")) == list(rows(written, source="a table"))
+
+
+@pytest.mark.parametrize(("encoding", "times"), [("cp1252", 1), ("utf-8", 0)])
+def test_command_prints_the_accented_words_of_a_guessed_encoding_once(tmp_path, encoding, times):
+    path = tmp_path / "clubs.csv"
+    path.write_bytes("Name,Cost\r\nCafé club,£3\r\n".encode(encoding))
+    errors = StringIO()
+
+    call_command("import_services", path, stdout=StringIO(), stderr=errors)
+
+    assert errors.getvalue().count("Café, £3") == times
 
 
 def test_nul_in_a_cell_is_reported_with_its_line(tmp_path: Path) -> None:
