@@ -14,8 +14,8 @@ from django.utils.module_loading import import_string
 from cms.models.operations import SiteLaunch, has_launched
 from search.backends.embedded.checks import get_sqlite_problem
 from search.crisis import checks as crisis_checks
-from search.lib import dates
 from search.models import CrisisContact
+from signpost import settable_clock
 from signpost.background.mail import describe_missing_server
 
 logger = logging.getLogger(__name__)
@@ -33,7 +33,7 @@ def _describe_problems(contacts: Iterable[CrisisContact]) -> str:
 
 
 def _check_crisis_contacts(contacts: Iterable[CrisisContact]) -> Iterator[str]:
-    errors = list(crisis_checks.validate_contacts(contacts, on=dates.today()))
+    errors = list(crisis_checks.validate_contacts(contacts, on=settable_clock.today()))
     if errors:
         yield "The crisis contacts may be out of date."
         yield from errors

@@ -16,8 +16,8 @@ from wagtail.permissions import policy_registry
 
 from cms.models.operations import has_launched
 from search.crisis import checks as crisis_checks
-from search.lib import dates
 from search.models import CrisisContact
+from signpost import settable_clock
 
 _AUTHOR_PANELS = (LockedPagesPanel, RecentEditsPanel)
 _WORKFLOW_PANELS = (UserObjectsInWorkflowModerationPanel, WorkflowObjectsToModeratePanel)
@@ -39,7 +39,7 @@ def add_crisis_contacts_warning(request: HttpRequest, panels: list[Component]) -
     """Warn the people who can confirm the crisis contacts when a live site's check is overdue."""
     if not request.user.has_perm("search.change_crisiscontact") or not has_launched():
         return
-    if problems := list(crisis_checks.validate_contacts(CrisisContact.objects.all(), on=dates.today())):
+    if problems := list(crisis_checks.validate_contacts(CrisisContact.objects.all(), on=settable_clock.today())):
         panels.append(CrisisContactsWarning(problems))
 
 

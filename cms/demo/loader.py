@@ -57,10 +57,10 @@ from governance.core.ledger import checkpoints
 from localoffer.imports.actions.run import import_services
 from localoffer.models import GuidePage, PromotedResult, SchoolTerm, Source
 from search.indexing import outbox
-from search.lib.dates import today
 from signpost.caching import table_versions
 from signpost.mail import mute_notifications
 from signpost.resources import package_path
+from signpost.settable_clock import today
 
 FILES = package_path("cms.demo", "data")
 SOURCE = "demonstration"

@@ -15,8 +15,8 @@ from localoffer.cards.sessions import present_dated_session
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.topics.availability import get_search_hint
 from localoffer.whats_on.selectors import get_week_highlights
-from search.lib import dates
 from search.lib.request_cache import request_cache_scope
+from signpost import settable_clock
 from signpost.blocks import ContentField
 from signpost.caching.lookups import cache_until_changed
 from signpost.caching.page_tree import get_page_tree
@@ -80,7 +80,7 @@ class HomePage(BasePage):
     @request_cache_scope()
     def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         context: dict[str, Any] = super().get_context(request, *args, **kwargs)
-        highlights = get_week_highlights(dates.now(), school_calendar(), limit=MAX_HIGHLIGHTS)
+        highlights = get_week_highlights(settable_clock.now(), school_calendar(), limit=MAX_HIGHLIGHTS)
         return context | {
             "hint": get_search_hint() if self.example == DEFAULT_HINT else self.example,
             "start_url": self._get_start_url(),

@@ -12,7 +12,7 @@ from wagtail.models import Page, PageManager
 from wagtail.query import PageQuerySet
 
 from search.documents import NEWS, OLD_NEWS
-from search.lib import dates
+from signpost import settable_clock
 from signpost.blocks import ContentField
 from signpost.blocks.choosers import ImageChooser
 from signpost.caching.page_tree import filter_public, get_page_tree
@@ -127,11 +127,11 @@ class NewsPage(BasePage):
         """The item's date. One that is not live has today's."""
         if self.live and self.first_published_at:
             return timezone.localdate(self.first_published_at)
-        return dates.today()
+        return settable_clock.today()
 
     @property
     def is_old(self) -> bool:
-        return dates.today() - self.published_on > NEW_FOR
+        return settable_clock.today() - self.published_on > NEW_FOR
 
     def get_search_kind(self) -> str:
         return OLD_NEWS if self.is_old else NEWS

@@ -17,7 +17,7 @@ from localoffer.cards.card import ListingCard
 from localoffer.listings.pictures import NO_PICTURE, Picture
 from localoffer.models import GuidePage
 from localoffer.topics.selectors import Entry, get_public_services
-from search.lib import dates
+from signpost import settable_clock
 from signpost.blocks.media import ImageBlock
 from signpost.caching.lookups import cache_until_changed
 from signpost.dates import format_date
@@ -41,7 +41,7 @@ def get_news_url() -> str:
 
 def list_headlines(shown: Iterable[Consultation]) -> list[Entry]:
     """Return the latest news, without any about the consultations that the page already shows."""
-    return _load_headlines(dates.today(), tuple(consultation.pk for consultation in shown))
+    return _load_headlines(settable_clock.today(), tuple(consultation.pk for consultation in shown))
 
 
 @cache_until_changed

@@ -25,8 +25,8 @@ from localoffer.topics.availability import get_empty_topics
 from localoffer.waiting_times.reminders import match_waits_to_check
 from localoffer.waiting_times.suggestions import get_suggestions
 from search.crisis.checks import validate_contacts
-from search.lib import dates
 from search.models import CrisisContact
+from signpost import settable_clock
 
 NAMES_SHOWN = 5
 
@@ -92,7 +92,7 @@ def _get_crisis_contacts_step(user: User) -> Step:
         "Check the crisis contacts",
         "Confirm that each helpline number is correct. Ask a clinician to approve the urgent help page.",
         reverse("crisis_contacts:confirm"),
-        is_done=bool(contacts) and not any(validate_contacts(contacts, on=dates.today())),
+        is_done=bool(contacts) and not any(validate_contacts(contacts, on=settable_clock.today())),
         can_open=user.has_perm("search.change_crisiscontact"),
     )
 
@@ -217,7 +217,7 @@ def _get_access_step(user: User) -> Step:
 
 
 def _get_waiting_times_step(user: User) -> Step:
-    unchecked = Service.objects.filter(match_waits_to_check(dates.today())).count()
+    unchecked = Service.objects.filter(match_waits_to_check(settable_clock.today())).count()
     return Step(
         "waiting_times",
         "Enter waiting times",
@@ -300,7 +300,7 @@ def _get_review_step(user: User) -> Step:
             is_done=False,
             can_open=user.has_perm("localoffer.change_reviewsettings"),
         )
-    checks = get_first_checks(today=dates.today())
+    checks = get_first_checks(today=settable_clock.today())
     counts = f"{checks.asked} of {checks.total} asked, {checks.answered} answered"
     if checks.without_address:
         counts += f", {len(checks.without_address)} with no email address"

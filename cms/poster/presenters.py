@@ -12,7 +12,7 @@ from cms.models import SiteSettings
 from localoffer.listings.sessions import has_sessions
 from localoffer.schedules.school_calendar import school_breaks
 from localoffer.whats_on.filters import HOLIDAYS, DateRange, Selection, get_named_ranges
-from search.lib import dates
+from signpost import settable_clock as dates
 from signpost.dates import format_date, format_day_month
 
 

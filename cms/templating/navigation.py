@@ -21,7 +21,7 @@ from localoffer.places_to_go.links import get_places_url
 from localoffer.places_to_go.selectors import has_places
 from localoffer.topics.selectors import get_filled_sections
 from localoffer.waiting_times.selectors import has_waiting_times
-from search.lib import dates
+from signpost import settable_clock
 from signpost.caching.dependencies import depend_on_result
 from signpost.caching.lookups import cache_until_changed
 from signpost.caching.page_tree import PageNode, PageTree, get_page_tree, get_restricted_page_ids
@@ -92,7 +92,7 @@ def _get_menus(request: HttpRequest | None) -> _Menus:
     """Fall back to the main sections without a request or a database, because error pages have menus too."""
     with suppress(DatabaseError, DisallowedHost):
         if site := find_site(request):
-            return _load_menus(site.pk, dates.today(), timezone.localdate())
+            return _load_menus(site.pk, settable_clock.today(), timezone.localdate())
     return _Menus(
         header=[LOCAL_OFFER, WHATS_ON, STRATEGIES, URGENT_HELP],
         offer_sections=[URGENT_HELP],

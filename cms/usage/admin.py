@@ -9,7 +9,7 @@ from cms.usage.report import TITLE, build_report, list_periods, name_period
 from localoffer.models import Measure
 from localoffer.reports.exports import csv_response
 from localoffer.usage.selectors import Month, Period, count_by_day
-from search.lib import dates
+from signpost import settable_clock
 from signpost.exports.formats import available_formats
 from signpost.exports.responses import file_response
 from signpost.screens.action_view import build_breadcrumbs
@@ -19,7 +19,7 @@ PERMISSION = "search.view_unmetneed"
 
 @require_safe
 def show_report(request: HttpRequest) -> HttpResponse:
-    periods = {period.slug: period for period in list_periods(dates.today())}
+    periods = {period.slug: period for period in list_periods(settable_clock.today())}
     period = periods.get(request.GET.get("period", "")) or _choose_default_period()
     report = build_report(period)
     if extension := request.GET.get("download"):
@@ -41,7 +41,7 @@ def show_report(request: HttpRequest) -> HttpResponse:
 
 def _choose_default_period() -> Period:
     """Return last month, which is what a manager asks for, unless it has no figures."""
-    this_month = Month.containing(dates.today())
+    this_month = Month.containing(settable_clock.today())
     if count_by_day(Measure.VIEWS, this_month.before):
         return this_month.before
     return this_month

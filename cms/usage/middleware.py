@@ -12,7 +12,7 @@ from cms.models import PrivacySettings
 from cms.usage import sections
 from localoffer.usage.actions import PageView, save_views
 from localoffer.usage.searches import SEARCH_NOTE, SearchNote
-from search.lib import dates
+from signpost import settable_clock
 from signpost.background.counts import CountBuffer
 
 # For robots that start their name with "Mozilla/", as every browser does. Cubot makes phones.
@@ -37,7 +37,7 @@ class UsageMiddleware(MiddlewareMixin):
     def process_response(self, request: HttpRequest, response: HttpResponseBase) -> HttpResponseBase:
         search: SearchNote = request.META.get(SEARCH_NOTE, _NO_SEARCH)
         if _is_public_page(request, response) and _is_visitor(request) and not search.suggests_danger:
-            _views.add(PageView(dates.today(), request.path, search.is_new, search.not_found))
+            _views.add(PageView(settable_clock.today(), request.path, search.is_new, search.not_found))
         return response
 
 

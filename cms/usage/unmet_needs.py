@@ -10,11 +10,11 @@ from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
 from wagtail.admin.views.mixins import SpreadsheetExportMixin
 
 from cms.usage.report import TITLE
-from search.lib import dates
 from search.unmet_needs.actions import RETENTION_MONTHS
 from search.unmet_needs.disclosure_control import MIN_PUBLISHED_COUNT
 from search.unmet_needs.forms import UnmetNeedForm
 from search.unmet_needs.report import AXES, FACETS, SUPPRESSED, Line, Table, choices, unmet_needs
+from signpost import settable_clock
 from signpost.screens.action_view import build_breadcrumbs
 
 
@@ -60,7 +60,7 @@ class UnmetNeedView(SpreadsheetExportMixin, WagtailAdminTemplateMixin, TemplateV
         return [FACETS[facet], *self.table.headings]
 
     def get_filename(self) -> str:
-        return f"unmet-needs-{dates.today():%Y-%m-%d}"
+        return f"unmet-needs-{settable_clock.today():%Y-%m-%d}"
 
     def to_row_dict(self, item: Line) -> dict[str, int | str]:
         return dict(zip(self.list_export, (item.name, *item.numbers), strict=True))

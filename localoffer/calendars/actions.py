@@ -20,12 +20,12 @@ from localoffer.models.services.time_checks import serialize_session
 from localoffer.schedules.calendar_dates import NO_TIMES, iter_one_offs
 from localoffer.schedules.occurrences import DAYS
 from search.indexing import outbox
-from search.lib import dates
+from signpost import settable_clock
 
 
 def add_feed(*, session: Schedule, address: str, words: str) -> CalendarFeed:
     """Read a calendar, and keep its dates for an editor to approve. Raises ActionError."""
-    today = dates.today()
+    today = settable_clock.today()
     values = {"address": address, "words": words, "preview": read_dates(address, words, today), "added_on": today}
     feed, is_new = CalendarFeed.objects.get_or_create(session=session, defaults=values)
     if not is_new:
@@ -45,7 +45,7 @@ def approve_feed(*, feed: CalendarFeed, by: AbstractBaseUser) -> None:
     _set_dates(session, locked.preview, locked.added_on)
     session.save_as(by, "Calendar approved")
     locked.preview = []
-    locked.approved_on = dates.today()
+    locked.approved_on = settable_clock.today()
     locked.save()
     _tell_providers(locked, "Calendar approved", "Your listing now takes its dates from your calendar every night.")
 
@@ -77,7 +77,7 @@ def refresh_feeds() -> str:
     failures = 0
     for feed in feeds:
         try:
-            _record_dates(feed, read_dates(feed.address, feed.words, dates.today()))
+            _record_dates(feed, read_dates(feed.address, feed.words, settable_clock.today()))
         except ActionError as error:
             failures += 1
             _record_problem(feed, str(error))
@@ -91,7 +91,7 @@ def _record_dates(feed: CalendarFeed, entries: list[dict[str, Any]]) -> None:
         return
     session = locked.session
     before = (session.calendar_dates, model_to_dict(session, NO_TIMES))
-    _set_dates(session, entries, dates.today())
+    _set_dates(session, entries, settable_clock.today())
     if before == (session.calendar_dates, model_to_dict(session, NO_TIMES)):
         # A quiet night adds no version and sends no webhook.
         Schedule.objects.filter(pk=session.pk).update(calendar_read_on=session.calendar_read_on)

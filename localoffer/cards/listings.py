@@ -21,8 +21,8 @@ from localoffer.schedules.chosen_day import add_key_to_url
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.schedules.session_keys import SessionKey
 from search import registry
-from search.lib import dates
 from search.query import Hit
+from signpost import settable_clock
 from signpost.dates import format_time, format_weekday_day_month
 from signpost.phones.recogniser import to_dial_string
 
@@ -51,7 +51,7 @@ class Subject:
             service.type_name,
             fields,
             service.is_closed,
-            load_rules().freshness(service, today=dates.today()),
+            load_rules().freshness(service, today=settable_clock.today()),
         )
 
     @classmethod
@@ -158,14 +158,14 @@ def _describe_hours(subject: Subject, schedules: Sequence[Schedule] | None, day:
     if schedules is None:
         dated = subject.get("when")
     else:
-        dated = describe_opening(schedules, dates.now(), school_calendar(), day)
+        dated = describe_opening(schedules, settable_clock.now(), school_calendar(), day)
     return dated or subject.get("written_hours") or CHECK_HOURS
 
 
 def _save_for_day(card: ListingCard, day: date) -> ListingCard:
     """Make the My list button save the day with the place, here and on the place's own page."""
     key = SessionKey.for_visit(UUID(card.list_id), day)
-    if not key.can_be_saved(dates.today()):
+    if not key.can_be_saved(settable_clock.today()):
         return card
     name = f"{card.title} on {format_weekday_day_month(day)}"
     return card._replace(href=add_key_to_url(card.href, key), list_id=str(key), list_name=name)

@@ -17,7 +17,7 @@ from wagtail import hooks
 from localoffer.listings.link_lists import Link, build_links
 from localoffer.models import AnnualReport, CoverageRow, GuidePage, Service, ShortBreaksStatement
 from localoffer.models.services.listing import ServiceQuerySet
-from search.lib import dates
+from signpost import settable_clock
 from signpost.caching.lookups import cache_until_changed
 from signpost.dates import AcademicYear
 
@@ -142,7 +142,7 @@ def get_coverage_status(*, listings: int, guides: int, listings_needed: int, gui
 
 def get_checklist(*, with_listings: bool = True) -> Checklist:
     """Return the current coverage, in a fixed number of queries. `with_listings=False` only counts the listings."""
-    today = dates.today()
+    today = settable_clock.today()
     guides = _get_guides_by_row(today)
     # Many listings have the same list of codes, so the database groups them by that list.
     tagged = _get_tagged_listings(today)
@@ -163,7 +163,7 @@ def get_checklist(*, with_listings: bool = True) -> Checklist:
 
 def get_row_listings(row: CoverageRow) -> ServiceQuerySet:
     """Return all the listings that count towards a row."""
-    listings = _get_tagged_listings(dates.today()).alias(codes=Cast("statutory", TextField()))
+    listings = _get_tagged_listings(settable_clock.today()).alias(codes=Cast("statutory", TextField()))
     return listings.filter(codes__contains=json.dumps(row.code)).order_by("name", "pk")
 
 

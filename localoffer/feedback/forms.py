@@ -13,7 +13,7 @@ from localoffer.lib import antispam
 from localoffer.lib.antispam import SpamProtectedForm
 from localoffer.models import Comment, CommentState, Ground, Theme
 from localoffer.permissions import users_with_permission
-from search.lib import dates
+from signpost import settable_clock
 from signpost.forms.staff import StaffModelForm
 from signpost.phones.recogniser import has_full_number
 
@@ -111,7 +111,7 @@ class AnswerForm(StaffModelForm):
 
     def clean_act_by(self) -> date | None:
         day: date | None = self.cleaned_data["act_by"]
-        if day and day < dates.today() and day != self.instance.act_by:
+        if day and day < settable_clock.today() and day != self.instance.act_by:
             raise forms.ValidationError("Enter today’s date or a future date.", code="past_date")
         return day
 

@@ -12,8 +12,7 @@ from localoffer.lib import antispam
 from localoffer.lib.screening.messages import screen_message
 from localoffer.models import Comment, Theme
 from localoffer.privacy.masking import masked_comment
-from search.lib import dates
-from signpost import throttling
+from signpost import settable_clock, throttling
 from signpost.inputs.csrf import require_same_origin
 
 
@@ -48,7 +47,11 @@ def send_comment(request: HttpRequest) -> HttpResponse:
 @never_cache
 def own_comment(request: HttpRequest, token: str) -> HttpResponse:
     comment = get_object_or_404(Comment.objects.with_secrets(), token=token)
-    context = {"comment": masked_comment(comment), "screening": screen_message(comment.words), "today": dates.today()}
+    context = {
+        "comment": masked_comment(comment),
+        "screening": screen_message(comment.words),
+        "today": settable_clock.today(),
+    }
     return render(request, "localoffer/feedback/own_comment.html", context)
 
 

@@ -33,7 +33,7 @@ from localoffer.schedules.school_calendar import school_breaks
 from localoffer.schedules.session_keys import SessionKey
 from localoffer.schedules.slots import AgeFit, Slot, drop_opening_hours, load_slots, merge_duplicates
 from search.areas.current import Area, area
-from search.lib import dates
+from signpost import settable_clock
 from signpost.caching.expiry import has_passed
 from signpost.caching.lookups import cache_until_changed
 
@@ -127,7 +127,7 @@ def find_slots(
 
 def has_sessions() -> bool:
     """Return whether any open activity has a timetable that has not ended."""
-    return _has_sessions(dates.today())
+    return _has_sessions(settable_clock.today())
 
 
 @cache_until_changed

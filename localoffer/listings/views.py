@@ -24,10 +24,10 @@ from localoffer.privacy.masking import get_text_masker, masked
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.shortlist.chosen import present_chosen_date
 from search.backends import get_index_version
-from search.lib import dates
 from search.pipeline.parameters import SearchParameters
 from search.pipeline.serializers import hit_as_json
 from search.query import Hit, SearchRequest
+from signpost import settable_clock
 from signpost.caching.lookups import cache_until_changed
 
 NOT_AVAILABLE = "This listing is not available"
@@ -45,11 +45,11 @@ def service(request: HttpRequest, slug: str) -> HttpResponse:
         return redirect(reverse("localoffer:service", args=[instance.slug], query=request.GET), permanent=True)
     if not instance.is_public:
         return _not_available(request, instance)
-    listing = present_listing(instance, now=dates.now(), calendar=school_calendar())
-    similar = _get_similar_shown(slug, dates.today(), get_index_version())
-    context = {"listing": listing, "slug": slug, "hits": similar, "today": dates.today()}
+    listing = present_listing(instance, now=settable_clock.now(), calendar=school_calendar())
+    similar = _get_similar_shown(slug, settable_clock.today(), get_index_version())
+    context = {"listing": listing, "slug": slug, "hits": similar, "today": settable_clock.today()}
     context["chosen"] = present_chosen_date(request, instance)
-    context["hosted"] = list_hosted_activities(instance, dates.today())
+    context["hosted"] = list_hosted_activities(instance, settable_clock.today())
     context["structured_data"] = build_structured_data(listing, settings.SITE_URL + instance.get_absolute_url())
     return render(request, "localoffer/listings/listing.html", context)
 
@@ -71,13 +71,13 @@ def service_calendar(request: HttpRequest, slug: str) -> HttpResponse:
     instance = get_object_or_404(Service.objects.with_secrets(), pk=slug_record.service_id)
     if instance.merged_into_id:
         instance = Service.objects.with_secrets().get(pk=instance.merged_into_id)
-    sessions = get_listing_sessions(instance, now=dates.now(), calendar=school_calendar())
+    sessions = get_listing_sessions(instance, now=settable_clock.now(), calendar=school_calendar())
     name = NOT_AVAILABLE
     notice = ""
     if instance.is_public:
         name = get_text_masker(instance)(instance.name)
-        notice = present_term_dates_notice(instance, dates.today(), school_calendar())
-    file = build_calendar(name, sessions, site=settings.SITE_URL, now=dates.now(), description=notice)
+        notice = present_term_dates_notice(instance, settable_clock.today(), school_calendar())
+    file = build_calendar(name, sessions, site=settings.SITE_URL, now=settable_clock.now(), description=notice)
     return HttpResponse(file, content_type=CONTENT_TYPE)
 
 

@@ -22,11 +22,11 @@ from localoffer.schedules.school_calendar import school_breaks, school_calendar
 from localoffer.schools.filters import parse_filters
 from localoffer.schools.selectors import find_schools
 from localoffer.whats_on.filters import parse_selection
-from search.lib import dates
 from search.lib.request_cache import request_cache_scope
 from search.pipeline.parameters import drop_stale_parameters, read_parameters
 from search.pipeline.run import MAX_PAGES, execute_search, iter_full_matches
 from search.query import PAGE_SIZE, AccessNeed
+from signpost import settable_clock
 
 MAX_LISTINGS = MAX_PAGES * PAGE_SIZE
 
@@ -53,12 +53,12 @@ def search_map(request: HttpRequest) -> JsonResponse:
 @require_safe
 @request_cache_scope()
 def whats_on_map(request: HttpRequest) -> JsonResponse:
-    parsed = parse_selection(request.GET, today=dates.today(), breaks=school_breaks())
+    parsed = parse_selection(request.GET, today=settable_clock.today(), breaks=school_breaks())
     span = parsed.span
     filters = parsed.narrowed
     venues: defaultdict[UUID, set[UUID]] = defaultdict(set)
     for slot in find_slots(
-        span.first, span.last, now=dates.now(), calendar=school_calendar(), with_places=False, narrowed=filters
+        span.first, span.last, now=settable_clock.now(), calendar=school_calendar(), with_places=False, narrowed=filters
     ):
         venues[slot.service_id].update(location.pk for location in slot.locations)
     services = load_services(islice(venues, MAX_LISTINGS))

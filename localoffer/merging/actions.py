@@ -30,7 +30,7 @@ from localoffer.models import (
     Status,
 )
 from localoffer.privacy.actions import redact_comments
-from search.lib import dates
+from signpost import settable_clock
 from signpost.errors import ErrorDetail
 
 MERGED = "Listings merged"
@@ -205,7 +205,7 @@ class _Writer:
 
     def _remove(self, row: Any) -> None:
         if isinstance(row, ProviderAccess):
-            ProviderAccess.objects.open().filter(pk=row.pk).update(ended_on=dates.today(), ended_by=self.by.pk)
+            ProviderAccess.objects.open().filter(pk=row.pk).update(ended_on=settable_clock.today(), ended_by=self.by.pk)
         elif isinstance(row, ServiceAtLocation):
             owner = row.location.organization_id
             self._with_history(row).delete()

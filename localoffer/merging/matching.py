@@ -19,7 +19,7 @@ from localoffer.models import (
 from localoffer.models.locations import FULL_POSTCODE
 from localoffer.privacy.masking import secrets
 from localoffer.schedules.session_notes import get_full_description
-from search.lib import dates
+from signpost import settable_clock
 
 
 def get_rows(service: Service, relation: str) -> list[Any]:
@@ -76,7 +76,7 @@ def is_same_session(one: Schedule, other: Schedule) -> bool:
 
 
 def _ends_before(one: Schedule, other: Schedule) -> bool:
-    return one.valid_to is not None and one.valid_to < (other.valid_from or dates.today())
+    return one.valid_to is not None and one.valid_to < (other.valid_from or settable_clock.today())
 
 
 def is_same_venue(one: Location, other: Location) -> bool:

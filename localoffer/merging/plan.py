@@ -24,7 +24,7 @@ from localoffer.models import (
 )
 from localoffer.models.services.availability import WAIT_FIELDS
 from localoffer.privacy.masking import must_be_whole, safe_texts, secrets
-from search.lib import dates
+from signpost import settable_clock
 
 # Each group is taken whole or not at all, because half from each listing could say something that neither did.
 FIELD_GROUPS = (
@@ -190,7 +190,7 @@ class MergePlan:
             elif "organization_id" not in self.values:
                 self.new.append(
                     ProviderAccess(
-                        provider=access.provider, service=self.kept, role=access.role, given_on=dates.today()
+                        provider=access.provider, service=self.kept, role=access.role, given_on=settable_clock.today()
                     )
                 )
 

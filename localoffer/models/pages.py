@@ -20,7 +20,7 @@ from localoffer.models.fields import GuideBodyField, Lines
 from localoffer.models.services.listing import AGE, Service
 from localoffer.models.taxonomy import Term
 from search.crisis.rules.phrases import is_crisis_service
-from search.lib import dates
+from signpost import settable_clock
 from signpost.blocks.panels import WordImportPanel
 from signpost.caching.page_tree import get_language_codes, private_pages_q
 from signpost.pages.base import BasePage
@@ -235,7 +235,7 @@ class GuidePage(BasePage):
             english = GuidePage.objects.live().in_english().filter(translation_key=self.translation_key)
             review_dates.extend(english.values_list("review_by", flat=True))
         due = min(filter(None, review_dates), default=None)
-        if due is None or dates.today() - due <= _REVIEW_GRACE:
+        if due is None or settable_clock.today() - due <= _REVIEW_GRACE:
             return ""
         return f"This guide may be out of date. It was due for review in {due:%B %Y}."
 

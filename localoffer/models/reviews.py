@@ -19,7 +19,7 @@ from localoffer.models.pages import GuidePage
 from localoffer.models.services.choices import CheckedBy, Kind
 from localoffer.models.services.listing import Service, ServiceQuerySet
 from localoffer.models.services.parts import ServiceAtLocation
-from search.lib import dates
+from signpost import settable_clock
 from signpost.dates import format_date
 
 # A single failure may be temporary.
@@ -363,7 +363,7 @@ class ReviewRequest(models.Model):
     def running(self) -> ServiceQuerySet:
         """Return the request's active listings, except any that have moved to another organisation."""
         own = Service.objects.filter(review_requests=self, organization=self.organization_id)
-        return own.published_or_hidden().not_over(dates.today())
+        return own.published_or_hidden().not_over(settable_clock.today())
 
     def unanswered(self) -> ServiceQuerySet:
         """Return listings not confirmed or flagged since the request opened, except those with a change awaiting

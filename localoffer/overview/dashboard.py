@@ -9,7 +9,7 @@ from wagtail.admin.ui.components import Component
 from localoffer.coverage.admin import count_coverage
 from localoffer.coverage.selectors import CoverageStatus
 from localoffer.listings.admin.home_tasks import count_current_listings
-from search.lib import dates
+from signpost import settable_clock
 
 
 class WorkPanel(Component):
@@ -20,7 +20,7 @@ class WorkPanel(Component):
     template_name = "localoffer/admin/overview/home_panel.html"
 
     def get_context_data(self, parent_context: dict[str, Any] | None) -> dict[str, Any]:
-        today = dates.today()
+        today = settable_clock.today()
         coverage = count_coverage(today)
         return {
             "listings": count_current_listings(today),

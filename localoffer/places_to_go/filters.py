@@ -9,8 +9,8 @@ from django.http import QueryDict
 from localoffer.places_to_go.links import get_places_url
 from localoffer.search.carried import DAYS_SEPARATOR, MAX_DAYS, read_shared_filters
 from localoffer.search.query_string import QueryString
-from search.lib import dates
 from search.pipeline.parameters import SearchParameters
+from signpost import settable_clock
 from signpost.dates import describe_past_dates
 
 WEEKDAYS = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday")
@@ -47,7 +47,7 @@ def parse_place_filters(parameters: QueryDict) -> PlaceFilters:
     problems = [problem.text for problem in search.problems]
     query_string: QueryString = _PlacesQueryString(search.parameters)
     code = parameters.get("day", "").strip().lower()
-    today = dates.today()
+    today = settable_clock.today()
     span = _parse_span(code, today)
     if span and span[1] < today:
         problems.append(f"{describe_past_dates(*span, today)} Showing places for any day.")

@@ -19,8 +19,8 @@ from localoffer.schedules.details import includes_age
 from localoffer.schedules.openings import Opening, find_openings
 from localoffer.schedules.school_calendar import school_calendar
 from search.documents import Point
-from search.lib import dates
 from search.query import SearchRequest
+from signpost import settable_clock
 from signpost.caching.lookups import cache_until_changed
 from signpost.geo import miles_between
 from signpost.transactions import batched
@@ -53,15 +53,15 @@ class PlaceToGo:
 
     @property
     def costs(self) -> set[str]:
-        return _get_costs(self.batch, dates.today())[self.summary.pk]
+        return _get_costs(self.batch, settable_clock.today())[self.summary.pk]
 
     @property
     def access(self) -> VenueAccess:
-        return _get_access(self.batch, dates.today()).get(self.venue_id, VenueAccess())
+        return _get_access(self.batch, settable_clock.today()).get(self.venue_id, VenueAccess())
 
     @property
     def card(self) -> Mapping[str, str]:
-        return _build_card(self, dates.today())
+        return _build_card(self, settable_clock.today())
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,13 +77,13 @@ class Match:
 
 
 def has_places() -> bool:
-    return _has_places(dates.today())
+    return _has_places(settable_clock.today())
 
 
 def get_places() -> list[PlaceToGo]:
     if not has_places():  # the menu has already asked
         return []
-    return _load_places(dates.today())
+    return _load_places(settable_clock.today())
 
 
 def find_venues(request: SearchRequest, days: Sequence[date] = ()) -> list[Match]:
@@ -113,7 +113,7 @@ def find_places(request: SearchRequest, days: Sequence[date] = ()) -> list[Match
 
 def _find_open_today(venues: Iterable[Match]) -> list[Match]:
     """Places that suit the family equally well take turns to lead, unless they have a waiting list."""
-    today = dates.today()
+    today = settable_clock.today()
     sure = [match for match in _group_by_open_day(venues, [today])[today] if not match.is_unsure]
     matches = [replace(match, day=None, is_open_today=True) for match in rotate_by_day(sure, today)]
     return sorted(matches, key=lambda match: (_get_fit(match), match.place.summary.availability.must_wait))
@@ -135,7 +135,7 @@ def find_places_by_day(request: SearchRequest, days: Sequence[date]) -> dict[dat
 
 def count_closed_today() -> int:
     """Count the openings that have ended today. The time of day changes the matches in no other way."""
-    now = dates.now()
+    now = settable_clock.now()
     return sum(has_closed(opening, now) for opening in _get_openings(now.date()))
 
 
@@ -169,7 +169,7 @@ def _match_venues(request: SearchRequest) -> list[Match]:
 
 
 def _group_by_open_day(matches: Iterable[Match], days: Sequence[date]) -> dict[date, list[Match]]:
-    now = dates.now()
+    now = settable_clock.now()
     calendar = school_calendar()
     by_day: dict[date, list[Match]] = {day: [] for day in days}
     for match in matches:
@@ -195,7 +195,7 @@ def _check_filters(place: PlaceToGo, miles: float | None, request: SearchRequest
 def _check_cost(place: PlaceToGo, codes: tuple[str, ...]) -> bool | None:
     if place.costs.intersection(codes):
         return True
-    return False if format_cost(place.listing, dates.today()) else None
+    return False if format_cost(place.listing, settable_clock.today()) else None
 
 
 def _get_rank(match: Match) -> tuple[bool, bool, bool, float, str]:

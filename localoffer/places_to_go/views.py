@@ -12,9 +12,9 @@ from localoffer.places_to_go.presenters import list_chips, list_day_choices, pre
 from localoffer.places_to_go.selectors import find_places, get_places
 from localoffer.search.carried import CARRIED, get_carried
 from localoffer.search.filter_form import build_filter_form
-from search.lib import dates
 from search.lib.request_cache import request_cache_scope
 from search.query import PAGE_SIZE
+from signpost import settable_clock
 
 
 @require_safe
@@ -37,8 +37,8 @@ def places_to_go(request: HttpRequest) -> HttpResponse:
         "open_today": sum(match.is_open_today for match in matches),
         "cards": [present_place(match, query) for match in results],
         "form": build_filter_form(filters.search),
-        "days": list_day_choices(filters, dates.today()),
-        "chosen": list_chips(filters, dates.today()),
+        "days": list_day_choices(filters, settable_clock.today()),
+        "chosen": list_chips(filters, settable_clock.today()),
         "carried": get_carried(filters.search),
     }
     return render(request, "localoffer/places_to_go/index.html", context)

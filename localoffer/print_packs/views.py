@@ -7,8 +7,8 @@ from django.views.decorators.http import require_safe
 
 from localoffer.print_packs.selectors import PackFilters, build_pack
 from search import registry
-from search.lib import dates
 from search.lib.request_cache import request_cache_scope
+from signpost import settable_clock
 from signpost.forms.text_limits import TextLimitsMixin
 
 # The vocabularies to filter by, each with the label of its empty choice.
@@ -69,7 +69,7 @@ class PackForm(TextLimitsMixin, forms.Form):
 def print_pack(request: HttpRequest) -> HttpResponse:
     form = PackForm(request.GET)
     is_submitted = bool(request.GET) and form.is_valid()
-    result = build_pack(form.asked, today=dates.today()) if is_submitted else None
+    result = build_pack(form.asked, today=settable_clock.today()) if is_submitted else None
     asked = form.asked if is_submitted else PackFilters()
-    context = {"form": form, "pack": result, "asked": asked, "today": dates.today()}
+    context = {"form": form, "pack": result, "asked": asked, "today": settable_clock.today()}
     return render(request, "localoffer/print_packs/print_pack.html", context)

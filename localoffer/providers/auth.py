@@ -14,7 +14,7 @@ from django.utils import timezone
 from localoffer.emails import notify
 from localoffer.exceptions import ActionError
 from localoffer.models import Provider, SignInLink
-from search.lib import dates
+from signpost import settable_clock
 from signpost.private_links import SignedKeys
 
 LINK_LIFETIME = timedelta(hours=1)
@@ -85,7 +85,7 @@ def get_provider(request: HttpRequest) -> Provider | None:
 
 @transaction.atomic
 def accept_terms(*, provider: Provider) -> None:
-    provider.terms_accepted_on = dates.today()
+    provider.terms_accepted_on = settable_clock.today()
     provider.save(update_fields=["terms_accepted_on"])
 
 

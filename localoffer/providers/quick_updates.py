@@ -11,7 +11,7 @@ from localoffer.models import Schedule, Service, Status
 from localoffer.providers.editable_fields import TIMES, Value
 from localoffer.schedules.calendar_dates import split_dates
 from localoffer.schedules.occurrences import SchoolCalendar, get_horizon, planned_occurrences
-from search.lib import dates as date_utils
+from signpost import settable_clock as date_utils
 
 MAX_DATES = 100  # more than a term of a daily club
 MAX_WEEKS = 520

@@ -22,8 +22,8 @@ from localoffer.reviews.actions.confirm import get_last_provider_role, has_own_a
 from localoffer.reviews.forms import AnswerForm
 from localoffer.reviews.tokens import get_link
 from localoffer.schedules.school_calendar import school_calendar
-from search.lib import dates
 from search.lib.request_cache import request_cache_scope
+from signpost import settable_clock
 from signpost.inputs.csrf import require_same_origin
 
 
@@ -65,10 +65,14 @@ def _render_form(request: HttpRequest, token: str, link: ReviewLink, form: Answe
     """Render each listing's public details with its questions."""
     calendar = school_calendar()
     entries = [
-        (field, present_listing(field.service, now=dates.now(), calendar=calendar), field.service.get_absolute_url())
+        (
+            field,
+            present_listing(field.service, now=settable_clock.now(), calendar=calendar),
+            field.service.get_absolute_url(),
+        )
         for field in form.fields
     ]
-    context = {"form": form, "said": entries, "token": token, "asked": link.request, "today": dates.today()}
+    context = {"form": form, "said": entries, "token": token, "asked": link.request, "today": settable_clock.today()}
     context |= {"has_own_access": has_own_access, "opened": timezone.now().isoformat()}
     context["access_questions"] = AccessQuestions([field.service for field in form.fields], request.POST)
     context["screening"] = screen_message(form.free_text)
@@ -84,7 +88,7 @@ def _render_closed(request: HttpRequest, link: ReviewLink | None) -> HttpRespons
         "link": link,
         "answered": answered,
         "left": has_unanswered,
-        "today": dates.today(),
+        "today": settable_clock.today(),
         "screening": parse_receipt_query(request.GET),
     }
     is_complete = link is not None and (link.used_at is not None or not has_unanswered)
@@ -93,7 +97,7 @@ def _render_closed(request: HttpRequest, link: ReviewLink | None) -> HttpRespons
 
 def _get_listings(link: ReviewLink | None, sent: Mapping[str, str] = MappingProxyType({})) -> Sequence[Service]:
     """Return the unanswered listings, plus any for which `sent` reports a problem, even if already answered."""
-    if link is None or not link.is_usable(dates.today()):
+    if link is None or not link.is_usable(settable_clock.today()):
         return []
     listings = link.request.running().with_parts().order_by("name", "pk")
     unanswered = set(link.request.unanswered().values_list("pk", flat=True))

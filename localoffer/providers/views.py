@@ -33,7 +33,7 @@ from localoffer.reviews.actions.flag import flag
 from localoffer.reviews.forms import ROLES
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.usage.selectors import list_listing_views
-from search.lib import dates
+from signpost import settable_clock
 from signpost.comparison.word_diff import Piece, diff_words
 from signpost.inputs.csrf import check_origin, require_same_origin
 
@@ -92,7 +92,13 @@ def landing_page(request: HttpRequest) -> HttpResponse:
     waiting = set(Service.objects.with_pending_change().values_list("pk", flat=True))
     drafts = set(provider.patches.filter(sent_at=None).values_list("service", flat=True))
     listings = provider.listings().select_related("organization").order_by("organization__name", "name", "pk")
-    context = {"provider": provider, "listings": listings, "waiting": waiting, "drafts": drafts, "today": dates.today()}
+    context = {
+        "provider": provider,
+        "listings": listings,
+        "waiting": waiting,
+        "drafts": drafts,
+        "today": settable_clock.today(),
+    }
     context["claims"] = provider.claims.waiting().filter(is_new=True)
     return render(request, "localoffer/providers/listings.html", context)
 
@@ -181,7 +187,7 @@ def listing(request: HttpRequest, provider: Provider, service: Service) -> HttpR
         "heading_of": editable_fields.get_row_heading,
         "has_topic": bool(editable_fields.read(service, "topic")),
         "draft": changes.get_draft(service=service, provider=provider),
-        "views": list_listing_views(service, dates.today()),
+        "views": list_listing_views(service, settable_clock.today()),
         "broken_links": get_broken_links(service),
         "done": request.GET.get("done", ""),
         "waits": any(row.state == RowState.WAITING for _, patch_rows in rows for row, *_ in patch_rows),
@@ -216,7 +222,7 @@ def still_right(request: HttpRequest, provider: Provider, service: Service) -> H
         "service": service,
         "opened": timezone.now().isoformat(),
         "listing": present_listing(
-            editable_fields.load_listing(service.pk), now=dates.now(), calendar=school_calendar()
+            editable_fields.load_listing(service.pk), now=settable_clock.now(), calendar=school_calendar()
         ),
         "roles": ROLES,
         "role": role,
@@ -224,7 +230,7 @@ def still_right(request: HttpRequest, provider: Provider, service: Service) -> H
         "has_own_access": has_own_access(service),
         "access_questions": questions,
         "problem": error,
-        "today": dates.today(),
+        "today": settable_clock.today(),
     }
     return render(request, "localoffer/providers/still_right.html", context)
 
@@ -234,7 +240,7 @@ def still_right(request: HttpRequest, provider: Provider, service: Service) -> H
 def cancel(request: HttpRequest, provider: Provider, service: Service) -> HttpResponse:
     """List upcoming dates, each with a button to cancel or reinstate it."""
     check_is_active(service)
-    sessions = quick_updates.get_upcoming_dates(service, now=dates.now(), calendar=school_calendar())
+    sessions = quick_updates.get_upcoming_dates(service, now=settable_clock.now(), calendar=school_calendar())
     error = ""
     if request.method == "POST":
         if "ended" in request.POST:

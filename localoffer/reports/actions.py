@@ -17,7 +17,7 @@ from localoffer.models import AnnualReport, OfferReview
 from localoffer.reports.annual_report import build_annual_report
 from localoffer.reports.governance_port import get_boards
 from localoffer.reports.short_breaks import ShortBreaks, build_statement_paper, get_short_breaks
-from search.lib import dates
+from signpost import settable_clock
 from signpost.dates import AcademicYear, format_date
 from signpost.errors import ErrorDetail
 
@@ -31,7 +31,7 @@ def validate_freeze(year: AcademicYear) -> list[str]:
     errors: list[str] = []
     if AnnualReport.objects.filter(begins=year.begins).exists():
         return [ErrorDetail(f"The report for {year} has already been published.", code="already_published")]
-    if dates.today() <= year.last:
+    if settable_clock.today() <= year.last:
         errors.append(
             ErrorDetail(
                 f"The school year {year} ends on {format_date(year.last)}. You can publish its report after that date.",
@@ -55,7 +55,7 @@ def freeze_report(year: AcademicYear, *, by: AbstractBaseUser) -> AnnualReport:
 
 
 def _freeze(year: AcademicYear, *, by: AbstractBaseUser, **correction: Any) -> AnnualReport:
-    today = dates.today()
+    today = settable_clock.today()
     report = AnnualReport.objects.create(
         begins=year.begins,
         **correction,

@@ -16,7 +16,7 @@ from django.db.models import F, QuerySet
 from localoffer.listings.link_lists import Link, build_links
 from localoffer.listings.presenters.text import paragraphs
 from localoffer.models import Kind, Schedule, Season, Service, ShortBreakKind, ShortBreaksStatement, Tier
-from search.lib import dates
+from signpost import settable_clock
 from signpost.dates import format_date
 from signpost.exports.outline import Bullets, Heading, Outline, Paragraph, Part
 
@@ -129,7 +129,7 @@ class ShortBreaks:
 
 
 def get_short_breaks() -> ShortBreaks:
-    services = Service.objects.published().not_over(dates.today()).filter(short_break=True)
+    services = Service.objects.published().not_over(settable_clock.today()).filter(short_break=True)
     rows = services.order_by("name", "pk").values_list("pk", "name", "slug", "tier", "kind", "short_break_kinds")
     inferred = _infer_kinds_by_listing(services.filter(short_break_kinds=[]))
     breaks = []

@@ -13,13 +13,16 @@ from localoffer.reports.exports import PDF, csv_response, pdf_response
 from localoffer.reports.governance_port import get_boards
 from localoffer.reports.selectors import PublicReport, get_public_report
 from localoffer.reports.short_breaks import build_statement_paper, get_short_breaks
-from search.lib import dates
+from signpost import settable_clock
 from signpost.dates import AcademicYear
 
 
 @require_safe
 def annual_reports(request: HttpRequest) -> HttpResponse:
-    context = {"reports": AnnualReport.objects.latest_versions(), "year": AcademicYear.containing(dates.today())}
+    context = {
+        "reports": AnnualReport.objects.latest_versions(),
+        "year": AcademicYear.containing(settable_clock.today()),
+    }
     return render(request, "localoffer/reports/annual_reports.html", context)
 
 

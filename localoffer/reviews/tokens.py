@@ -6,7 +6,7 @@ from django.db.models import QuerySet
 from django.urls import reverse
 
 from localoffer.models import GuideOwner, ReviewLink, ReviewRequest
-from search.lib import dates
+from signpost import settable_clock
 from signpost.private_links import SignedKeys
 
 LINK_LIFETIME_DAYS = 60
@@ -37,7 +37,7 @@ def get_link(token: str) -> ReviewLink | None:
 def get_owner(token: str) -> GuideOwner | None:
     """Return the owner to whom the link was sent, unless it has expired or their address has changed."""
     link = _find(token, ReviewLink.objects.select_related("request__owner"))
-    return link.request.owner if link and link.is_usable(dates.today()) else None
+    return link.request.owner if link and link.is_usable(settable_clock.today()) else None
 
 
 def _find(token: str, links: QuerySet[ReviewLink]) -> ReviewLink | None:

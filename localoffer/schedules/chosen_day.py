@@ -6,7 +6,7 @@ from django.http import QueryDict
 
 from localoffer.models import Service
 from localoffer.schedules.session_keys import SessionKey, parse_session_keys
-from search.lib import dates
+from signpost import settable_clock
 
 
 def add_day_to_url(url: str, day: date) -> str:
@@ -25,7 +25,7 @@ def read_chosen_key(service: Service, parameters: QueryDict) -> SessionKey | Non
     key = _read_session(service, parameters) or _read_visit(service, parameters)
     if key is None or service.is_closed:
         return None
-    return key if key.can_be_saved(dates.today()) else None
+    return key if key.can_be_saved(settable_clock.today()) else None
 
 
 def _read_session(service: Service, parameters: QueryDict) -> SessionKey | None:

@@ -33,7 +33,7 @@ from localoffer.schedules.session_notes import (
 )
 from localoffer.schedules.yearly_limits import LIMIT_FIELDS
 from search.documents import DAYS as DAY_CODES
-from search.lib import dates
+from signpost import settable_clock
 from signpost.caching.expiry import has_passed
 from signpost.caching.lookups import cache_until_changed
 
@@ -135,7 +135,7 @@ def _build_slots(
     calendar: SchoolCalendar,
     find_sessions: Callable[[Timetable], list[Occurrence]],
 ) -> list[Slot]:
-    today = dates.today()
+    today = settable_clock.today()
     slots = []
     schedules = list(_iter_schedules(services))
     opening_hours = _find_opening_hours(schedules)

@@ -6,7 +6,7 @@ from django.db.models import Q, QuerySet, UUIDField
 from django.db.models.functions import Coalesce
 
 from localoffer.models import Schedule, Service, Status
-from search.lib import dates
+from signpost import settable_clock
 
 _MAY_RUN = Q(merged_into=None) & ~Q(status=Status.DEFUNCT)
 
@@ -36,7 +36,7 @@ def match_sessions(sessions: QuerySet[Schedule]) -> Q:
 
 
 def _get_unanswered() -> QuerySet[Schedule]:
-    return Schedule.objects.filter(is_unsure=True).exclude(valid_to__lt=dates.today())
+    return Schedule.objects.filter(is_unsure=True).exclude(valid_to__lt=settable_clock.today())
 
 
 def _with_listing(sessions: QuerySet[Schedule]) -> QuerySet[Any]:

@@ -18,7 +18,7 @@ from localoffer.privacy.masking import masked
 from localoffer.schools.filters import SchoolFilters
 from localoffer.search.schools import get_base_needs, get_phases
 from search.documents import Point
-from search.lib import dates
+from signpost import settable_clock
 from signpost.caching.lookups import cache_until_changed
 from signpost.geo import miles_between
 
@@ -58,7 +58,7 @@ def has_schools() -> bool:
 
 
 def get_recorded_needs() -> set[str]:
-    return {need for school in _load_schools(dates.today()) for need in school.needs}
+    return {need for school in _load_schools(settable_clock.today()) for need in school.needs}
 
 
 def find_schools(filters: SchoolFilters) -> Matches:
@@ -67,7 +67,7 @@ def find_schools(filters: SchoolFilters) -> Matches:
     radius = filters.search.request.miles
     candidates = _filter_by_age_and_type(filters)
     ids = set(candidates.values_list("pk", flat=True))
-    schools = [school for school in _load_schools(dates.today()) if school.id in ids]
+    schools = [school for school in _load_schools(settable_clock.today()) if school.id in ids]
     if filters.phases:
         schools = [school for school in schools if school.phases.intersection(filters.phases)]
     with_need = _find_with_need(candidates, schools, filters) if filters.needs else ids

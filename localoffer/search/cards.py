@@ -28,11 +28,11 @@ from localoffer.search.unconfirmed import Unconfirmed
 from search import registry
 from search.backends.next_occurrence import OccurrenceFilter, occurrence_filter
 from search.documents import PARTLY_PREFIX
-from search.lib import dates
 from search.lib.formatting import miles
 from search.pipeline.explanations import list_caveats, unmatched_filters
 from search.pipeline.parameters import SearchParameters
 from search.query import Hit
+from signpost import settable_clock
 from signpost.caching.lookups import cache_until_changed
 
 Terms = Mapping[str, Mapping[str, registry.Term]]
@@ -88,7 +88,7 @@ def _has_begun(hit: Hit, today: date) -> bool:
     """Return whether a session is under way, or there are no more starts on the requested days."""
     if hit.next is None:
         return False
-    if hit.next < dates.now():
+    if hit.next < settable_clock.now():
         return True
     request_ends_today = any(preference.dates and preference.dates[-1][1] == today for preference in hit.fits)
     return request_ends_today and timezone.localdate(hit.next) > today
@@ -184,7 +184,7 @@ def _choose_key(hit: Hit, slots: Sequence[Slot]) -> SessionKey | None:
     """Of sessions that start together, prefer the one at the venue that the card names."""
     at_venue = [slot for slot in slots if any(location.label == hit.place for location in slot.locations)]
     keys = (slot.key for slot in at_venue or slots)
-    return next((key for key in keys if key.can_be_saved(dates.today())), None)
+    return next((key for key in keys if key.can_be_saved(settable_clock.today())), None)
 
 
 def _get_opening_times(hit: Hit) -> list[Schedule]:

@@ -56,12 +56,12 @@ from search.documents import (
     Point,
     SearchDocument,
 )
-from search.lib import dates
 from search.parser.listing_text import infer_codes
 from search.parser.phone_numbers import find_phone_tokens
 from search.parser.vocabulary import NAMED_FACETS
 from search.pipeline.browsing import FOCUS_FACETS, Subject, get_described_need_codes, get_focus_codes
 from search.semantic import listing_kind
+from signpost import settable_clock
 from signpost.caching.lookups import cache_until_changed
 
 SERVICE = "service"
@@ -178,7 +178,7 @@ def service_documents_of(ids: Collection[str]) -> Iterator[SearchDocument]:
 
 
 def _build_service_documents(services: ServiceQuerySet) -> Iterator[SearchDocument]:
-    keys = list(services.published().not_over(dates.today()).values_list("pk", flat=True))
+    keys = list(services.published().not_over(settable_clock.today()).values_list("pk", flat=True))
     if not keys:
         return
     calendar = load_school_calendar()
@@ -204,7 +204,7 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
     For a confidential address, only the postcode district is indexed.
     """
     service = masked(service)
-    today = dates.today()
+    today = settable_clock.today()
     facet_codes = get_facet_codes(service, on=today, calendar=calendar)
     places = tuple(_places(service, today, calendar))
     sessions = _sessions(service, get_schedules(service), today, calendar)

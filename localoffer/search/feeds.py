@@ -11,10 +11,10 @@ from localoffer.lib.text import strip_control_characters
 from localoffer.models import GuidePage, Kind, Service
 from localoffer.search.query_string import QueryString, without_postcodes
 from search.crisis.panel import Urgent
-from search.lib.dates import LONDON
 from search.pipeline.parameters import SearchParameters
 from search.pipeline.run import SearchResponse, iter_full_matches
 from search.query import Hit
+from signpost.settable_clock import LONDON
 
 AUTHOR = "The Local Offer"  # required by Atom
 # Used when the creation date is unknown. It must be constant, or feed readers would show the entry as new again.

@@ -24,8 +24,6 @@ from localoffer.search.query_string import QueryString
 from localoffer.search.unconfirmed import find_unconfirmed
 from localoffer.usage.searches import note_search
 from search.documents import OUTING_KINDS
-from search.lib import dates
-from search.lib.dates import today
 from search.lib.request_cache import request_cache_scope
 from search.pipeline.autocomplete import suggestions
 from search.pipeline.parameters import drop_stale_parameters, read_parameters
@@ -34,7 +32,9 @@ from search.pipeline.serializers import as_json, suggestions_as_json
 from search.query import Preference
 from search.unmet_needs import summary as unmet_need_summary
 from search.unmet_needs.actions import RATE_LIMITED, claim_token, count_unmet_need
+from signpost import settable_clock
 from signpost.inputs.csrf import get_safe_referer, require_same_origin
+from signpost.settable_clock import today
 
 # Proxies reject long headers (4 kB in nginx). Someone in crisis would get an error page instead of a helpline.
 MAX_REDIRECT_LENGTH = 2_000
@@ -131,7 +131,7 @@ def could_not_find(request: HttpRequest) -> HttpResponse:
     asking, mark = payload
     errors = claim_token(mark)
     if not errors:
-        count_unmet_need(asking=asking, month=dates.today())
+        count_unmet_need(asking=asking, month=settable_clock.today())
     return _redirect_back(request, TRY_LATER if RATE_LIMITED in errors else RECORDED)
 
 

@@ -22,8 +22,8 @@ from localoffer.shared_contacts.standard import CHILD_SAFEGUARDING, StandardCont
 from localoffer.ui.views import BaseAdminView
 from search.crisis import admin as crisis_admin
 from search.crisis.local_contacts import build_contact
-from search.lib import dates
 from search.models import CrisisContact
+from signpost import settable_clock
 from signpost.screens.action_view import Crumb
 from signpost.screens.viewsets import StaffModelViewSet
 
@@ -86,7 +86,7 @@ class StandardContactsView(BaseAdminView, TemplateView):
     def _save(self, form: ModelForm) -> None:
         action = "wagtail.create" if form.instance._state.adding else "wagtail.edit"
         if isinstance(form, CrisisNumberForm):
-            form.instance.confirmed_on = dates.today()
+            form.instance.confirmed_on = settable_clock.today()
             form.instance.confirmed_by = self.request.user
         log(form.save(), action, content_changed=True)
 

@@ -13,7 +13,7 @@ from localoffer.schedules.school_calendar import school_calendar
 from localoffer.shortlist.guides import SavedGuide
 from localoffer.shortlist.presenters import MyListPage, SavedListing, SavedVenue
 from localoffer.shortlist.sessions import SavedSession
-from search.lib import dates
+from signpost import settable_clock
 from signpost.dates import format_weekday_day_month
 
 # The details below a card give these in full.
@@ -89,10 +89,10 @@ def _present_listing(saved: SavedListing, *, is_offline: bool) -> Entry:
 def _find_next_start(saved: SavedListing) -> datetime | None:
     if not saved.wording.has_sessions:
         return None
-    today = dates.today()
+    today = settable_clock.today()
     days = get_horizon(saved.schedules, today)
     sessions = occurrences(saved.schedules, on=today, calendar=school_calendar(), days=days)
-    return next((session.starts for session in sessions if session.starts >= dates.now()), None)
+    return next((session.starts for session in sessions if session.starts >= settable_clock.now()), None)
 
 
 def _present_visit(saved: SavedSession, listing: SavedListing) -> ListingCard:

@@ -21,7 +21,7 @@ from django.urls import reverse
 
 from localoffer.models.services.merge import get_current_listing_id
 from localoffer.schedules.session_keys import SESSION_KEY, SessionKey, parse_session_keys
-from search.lib import dates
+from signpost import settable_clock
 
 COOKIE = "my_list"
 MAX_AGE = timedelta(days=30)
@@ -129,7 +129,7 @@ class MyList:
 
 def read_current_list(text: str) -> MyList:
     """Parse a cookie, link or form value, allowing for merged listings and days that have passed."""
-    return MyList.read(text).after_merges().from_day(dates.today())
+    return MyList.read(text).after_merges().from_day(settable_clock.today())
 
 
 def my_list(request: HttpRequest | None) -> MyList:
@@ -142,7 +142,7 @@ def set_cookie(response: HttpResponseBase, shortlist: MyList) -> None:
     if not shortlist:
         response.delete_cookie(COOKIE, samesite="Lax")
         return
-    until_sessions = [key.last_day - dates.today() + timedelta(days=1) for key in shortlist.sessions]
+    until_sessions = [key.last_day - settable_clock.today() + timedelta(days=1) for key in shortlist.sessions]
     max_age = max([MAX_AGE, *until_sessions])
     response.set_cookie(
         COOKIE, shortlist.text, max_age=max_age, secure=settings.IS_HTTPS, httponly=True, samesite="Lax"

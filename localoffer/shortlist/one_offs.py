@@ -13,20 +13,20 @@ from localoffer.schedules.occurrences import get_horizon
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.schedules.slots import MIN_DAILY_DAYS, Recurrence, Slot, load_slots
 from localoffer.shortlist.cookie import MyList
-from search.lib import dates
+from signpost import settable_clock
 from signpost.caching.expiry import has_passed
 
 
 def date_one_offs(added: MyList) -> MyList:
     """Replace each one-off event with its sessions. A place to go, or a club with other times, outlasts them."""
-    today = dates.today()
+    today = settable_clock.today()
     listings = get_open_activities(with_groups=True).filter(pk__in=added.ids).exclude(is_place_to_go=True)
     open_ended = Schedule.objects.filter(valid_to=None).filter(~Q(freq="") | Q(valid_from=None, dtstart=None))
     listings = listings.exclude(has_schedule(open_ended))
     last = today + timedelta(days=get_horizon(Schedule.objects.of_services(listings), today))
     upcoming = defaultdict(list)
     for slot in load_slots(listings, today, last, school_calendar()):
-        if not has_passed(slot.ends or slot.starts, dates.now()):
+        if not has_passed(slot.ends or slot.starts, settable_clock.now()):
             upcoming[slot.service_id].append(slot)
 
     for listing_id, slots in upcoming.items():

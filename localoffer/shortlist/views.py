@@ -18,7 +18,7 @@ from localoffer.shortlist.cookie import my_list as list_of
 from localoffer.shortlist.guides import load_guides
 from localoffer.shortlist.one_offs import date_one_offs
 from localoffer.shortlist.presenters import build_my_list_page
-from search.lib import dates
+from signpost import settable_clock
 from signpost.inputs.csrf import get_safe_referer, require_same_origin
 
 
@@ -27,12 +27,12 @@ from signpost.inputs.csrf import get_safe_referer, require_same_origin
 def my_list(request: HttpRequest) -> HttpResponse:
     is_copy = "ids" in request.GET
     shortlist = read_current_list(request.GET["ids"]) if is_copy else list_of(request)
-    page = build_my_list_page(shortlist, is_copy=is_copy, today=dates.today())
+    page = build_my_list_page(shortlist, is_copy=is_copy, today=settable_clock.today())
     context = {
         "page": page,
         "carried": select_carried_here(request),
         "entries": build_entries(page),
-        "today": dates.today(),
+        "today": settable_clock.today(),
         "nothing_added": request.GET.get("added") == "none",
     }
     return render(request, "localoffer/shortlist/my_list.html", context)
@@ -42,9 +42,9 @@ def my_list(request: HttpRequest) -> HttpResponse:
 @never_cache
 def calendar(request: HttpRequest) -> HttpResponse:
     """Return the sessions in the URL as a calendar file. A calendar app has no access to the cookie."""
-    page = build_my_list_page(read_current_list(request.GET.get("ids", "")), is_copy=True, today=dates.today())
+    page = build_my_list_page(read_current_list(request.GET.get("ids", "")), is_copy=True, today=settable_clock.today())
     entries = [item.calendar_entry for item in page.sessions]
-    file = build_calendar("My Local Offer list", entries, site=settings.SITE_URL, now=dates.now())
+    file = build_calendar("My Local Offer list", entries, site=settings.SITE_URL, now=settable_clock.now())
     return HttpResponse(file, content_type=CONTENT_TYPE)
 
 
@@ -55,11 +55,11 @@ def offline(request: HttpRequest) -> HttpResponse:
 
     Crisis services and guides about danger are left out because others may use the same phone.
     """
-    page = build_my_list_page(list_of(request), is_copy=False, today=dates.today())
+    page = build_my_list_page(list_of(request), is_copy=False, today=settable_clock.today())
     entries = build_entries(page, is_offline=True)
     if not entries:
         return HttpResponse(status=204)
-    context = {"entries": entries, "is_offline": True, "today": dates.today()}
+    context = {"entries": entries, "is_offline": True, "today": settable_clock.today()}
     return render(request, "localoffer/shortlist/my_list_offline.html", context)
 
 

@@ -11,7 +11,7 @@ from localoffer.models.services.listing import ServiceQuerySet, has_schedule
 from localoffer.search.query_string import QueryString
 from localoffer.taxonomy.listed_pages import get_listed_pages
 from search import registry
-from search.lib import dates
+from signpost import settable_clock
 from signpost.caching.lookups import cache_until_changed
 from signpost.caching.page_tree import PageNode, get_page_tree
 
@@ -28,7 +28,7 @@ def get_empty_topics() -> list[registry.Term]:
 
 def get_used_topics() -> frozenset[str]:
     """Return the codes of the topics that have a public listing or guide, with their parents' codes."""
-    return _load_used_topics(dates.today())
+    return _load_used_topics(settable_clock.today())
 
 
 def has_guides() -> bool:
@@ -47,13 +47,13 @@ def has_annual_reports() -> bool:
 
 def get_search_hint() -> str:
     """Return example searches that the site can answer, or "" if it has nothing to suggest."""
-    examples = _find_examples(dates.today())
+    examples = _find_examples(settable_clock.today())
     return f"For example: {', '.join(examples)}" if examples else ""
 
 
 def get_independent_advice_url() -> str:
     """Return a search for SENDIASS if a guide or listing is named after it, or else the contact page."""
-    if _has_sendiass(dates.today()):
+    if _has_sendiass(settable_clock.today()):
         return QueryString((("q", "sendiass"),)).href
     return "/contact/#free-independent-advice"
 

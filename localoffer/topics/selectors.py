@@ -28,11 +28,11 @@ from localoffer.search.query_string import QueryString
 from localoffer.taxonomy.listed_pages import get_listed_pages
 from localoffer.topics.availability import ACTIVITIES_TOPIC, get_used_topics, has_guides, has_listings
 from search import registry
-from search.lib import dates
 from search.lib.request_cache import request_cache_scope
 from search.pipeline.parameters import read_parameters
 from search.pipeline.run import SearchResponse, execute_search
 from search.query import Hit
+from signpost import settable_clock
 from signpost.caching.dependencies import depend_on_result
 from signpost.caching.lookups import cache_until_changed
 from signpost.caching.page_tree import get_page_tree
@@ -146,7 +146,7 @@ def get_topic_content(page: TopicPage) -> TopicContent:
     if not filters:
         return TopicContent(guides, services, [], [], [], "")
     # Pages for one age group leave these out, because a new listing may be for any age.
-    recent = _get_new_services(tuple(filters), dates.today()) if type(page) is TopicPage else []
+    recent = _get_new_services(tuple(filters), settable_clock.today()) if type(page) is TopicPage else []
     new = [entry for entry in recent if entry not in services]
     guide_hits = _search(filters, GUIDE_KINDS)
     service_hits = _search(filters, get_service_kinds())

@@ -7,7 +7,7 @@ from typing import Any
 
 from django.template.defaultfilters import pluralize
 
-from search.lib import dates
+from signpost import settable_clock
 from signpost.admin_menu import has_permission
 from signpost.caching.lookups import cache_until_changed
 from signpost.home.tasks import Group, TaskRow
@@ -42,4 +42,4 @@ class SharedTasks:
     shown_if: Callable[[Any], bool] = _is_editor
 
     def __call__(self, user: Any) -> Iterable[TaskRow]:
-        return self.find_tasks(dates.today()) if self.shown_if(user) else []
+        return self.find_tasks(settable_clock.today()) if self.shown_if(user) else []

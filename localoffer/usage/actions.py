@@ -11,8 +11,8 @@ from wagtail.models import Page
 
 from localoffer.models import DailyTotal, GuidePage, Measure, Service
 from localoffer.usage.selectors import list_counted, list_counted_pages
-from search.lib import dates
 from search.unmet_needs.actions import RETENTION_MONTHS, months_before
+from signpost import settable_clock
 
 _Subject = tuple[Measure, str]
 
@@ -51,7 +51,7 @@ def save_views(views: Counter[PageView], sections: Mapping[str, str] | None = No
     for day, measure, key in keys:
         row = DailyTotal.objects.filter(day=day, measure=measure, key=key)
         row.update(count=F("count") + totals[day, measure, key])
-    DailyTotal.objects.filter(day__lt=months_before(dates.today(), RETENTION_MONTHS)).delete()
+    DailyTotal.objects.filter(day__lt=months_before(settable_clock.today(), RETENTION_MONTHS)).delete()
 
 
 def _find_sections(paths: Collection[str], sections: Mapping[str, str]) -> dict[str, _Subject]:

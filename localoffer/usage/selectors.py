@@ -16,8 +16,8 @@ from localoffer.models import DailyTotal, GuidePage, Measure, Service
 from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.privacy.masking import get_text_masker
 from search.crisis.rules.phrases import is_crisis_service
-from search.lib import dates
 from search.unmet_needs.disclosure_control import MIN_PUBLISHED_COUNT
+from signpost import settable_clock
 from signpost.dates import AcademicYear, first_of_month
 from signpost.pages.base import BasePage
 
@@ -112,7 +112,7 @@ def list_not_found(period: Period) -> Ranking:
     A year includes a name's small months only if together they are not small, or subtraction would reveal them.
     This month is left out, because two readings of it could differ by one family's search.
     """
-    totals = _select(Measure.NOT_FOUND, period).filter(day__lt=Month.containing(dates.today()).first)
+    totals = _select(Measure.NOT_FOUND, period).filter(day__lt=Month.containing(settable_clock.today()).first)
     rows = totals.values_list("key", TruncMonth("day")).annotate(Sum("count"))
     months = defaultdict(list)
     for name, _, count in rows:

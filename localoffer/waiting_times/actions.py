@@ -8,14 +8,14 @@ from wagtail.log_actions import log
 
 from localoffer.models import Service
 from localoffer.models.services.availability import get_wait_changes
-from search.lib import dates
+from signpost import settable_clock
 
 
 @transaction.atomic
 def update_waiting_time(*, service: Service, values: dict[str, Any], by: AbstractBaseUser) -> Service:
     """Set the fields named in `values`, and return the listing. It does not confirm the rest of the listing."""
     locked = Service.objects.select_for_update(of=("self",)).get(pk=service.pk)
-    changes = values | get_wait_changes(locked, values, dates.today())
+    changes = values | get_wait_changes(locked, values, settable_clock.today())
     for name, value in changes.items():
         setattr(locked, name, value)
     locked.save_as(by, "Waiting time updated")

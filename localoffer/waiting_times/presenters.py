@@ -11,7 +11,7 @@ from localoffer.models import Service
 from localoffer.models.services.availability import Availability, get_availability
 from localoffer.privacy.masking import masked
 from localoffer.waiting_times.selectors import get_clinical_services, get_waiting_time_services, has_clinical_name
-from search.lib import dates
+from signpost import settable_clock
 from signpost.caching.lookups import cache_until_changed
 
 _ASSESSMENTS = "Assessments and therapies"
@@ -62,7 +62,7 @@ class Wait:
 
 def get_waits() -> list[Wait]:
     """Return every row of the table, by name."""
-    return _load_waits(dates.today())
+    return _load_waits(settable_clock.today())
 
 
 @cache_until_changed

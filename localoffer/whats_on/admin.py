@@ -13,7 +13,7 @@ from localoffer.whats_on.filters import Selection, parse_selection
 from localoffer.whats_on.newsletter import build_newsletter
 from localoffer.whats_on.presenters import describe_span, list_chips
 from localoffer.whats_on.selectors import find_shown_slots
-from search.lib import dates
+from signpost import settable_clock
 
 TITLE = "What's on for email"
 
@@ -26,10 +26,10 @@ class CopyForEmailView(BaseAdminView, TemplateView):
     header_icon = "calendar"
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        parsed = parse_selection(self.request.GET, today=dates.today(), breaks=school_breaks())
+        parsed = parse_selection(self.request.GET, today=settable_clock.today(), breaks=school_breaks())
         span = parsed.span
         calendar = school_calendar()
-        slots = find_shown_slots(parsed, dates.now(), calendar)
+        slots = find_shown_slots(parsed, settable_clock.now(), calendar)
         missing_terms = describe_missing_terms(calendar.find_unknown_day(span.first, span.last))
         warnings = [parsed.date_notice, missing_terms, *(problem.text for problem in parsed.problems)]
         context: dict[str, Any] = super().get_context_data(**kwargs)

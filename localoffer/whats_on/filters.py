@@ -13,10 +13,10 @@ from localoffer.listings.session_filters import NO_FILTERS, SessionFilters
 from localoffer.listings.sessions import DAYS_IN_WEEK
 from localoffer.search.carried import MAX_DAYS, read_shared_filters
 from localoffer.search.query_string import QueryString
-from search.lib import dates
 from search.parser.dates.school_holidays import named_break
 from search.pipeline.parameters import Problem, SearchParameters
 from search.registry import SchoolBreak
+from signpost import settable_clock
 from signpost.dates import describe_past_dates, format_date, get_weekend_dates, is_distant
 
 OWN_FACETS = ("need",)
@@ -146,7 +146,7 @@ def get_named_ranges(today: date, breaks: Sequence[SchoolBreak]) -> Iterator[Dat
     yield DateRange(today, today, "Today", "today")
     tomorrow = today + timedelta(days=1)
     yield DateRange(tomorrow, tomorrow, "Tomorrow", "tomorrow")
-    yield DateRange(*get_weekend_dates(today, dates.now().time()), "This weekend", "weekend")
+    yield DateRange(*get_weekend_dates(today, settable_clock.now().time()), "This weekend", "weekend")
     holidays = [holiday for code in HOLIDAYS if (holiday := _find_holiday(code, today, breaks))]
     yield from sorted(holidays, key=lambda span: span.first)
 

@@ -32,10 +32,10 @@ from localoffer.whats_on.filters import (
 from localoffer.whats_on.open_places import OpenPlaces, find_open_places
 from localoffer.whats_on.rows import Row, paginate_slots
 from localoffer.whats_on.selectors import find_shown_slots, split_by_distance
-from search.lib import dates
 from search.pipeline.ages import format_age
 from search.pipeline.relaxations import MAX_RELAXATIONS
 from search.registry import SchoolBreak
+from signpost import settable_clock
 from signpost.caching.expiry import has_passed
 from signpost.caching.lookups import cache_until_changed
 from signpost.dates import format_weekday_days, get_weekend_dates
@@ -183,7 +183,7 @@ def _find_day_pages(pages: Mapping[int, list[Row]], other_days: Iterable[date]) 
 
 
 def describe_span(span: DateRange) -> str:
-    days = format_weekday_days(span.first, span.last, dates.today())
+    days = format_weekday_days(span.first, span.last, settable_clock.today())
     return f"{span.name}: {days}" if span.name else days
 
 

@@ -16,8 +16,8 @@ from localoffer.whats_on.filters import ParsedSelection, parse_selection
 from localoffer.whats_on.presenters import build_whats_on_page, describe_span, list_chips
 from localoffer.whats_on.printout import build_printout
 from localoffer.whats_on.selectors import find_shown_slots
-from search.lib import dates
 from search.lib.request_cache import request_cache_scope
+from signpost import settable_clock
 from signpost.caching.lookups import cache_until_changed
 
 # Filtered slots hold a family's ages and distances, so they are never cached.
@@ -28,11 +28,11 @@ _present_common = cache_until_changed(present_with_contacts)
 @request_cache_scope()
 def whats_on(request: HttpRequest) -> HttpResponse:
     breaks = school_breaks()
-    parsed = parse_selection(request.GET, today=dates.today(), breaks=breaks)
+    parsed = parse_selection(request.GET, today=settable_clock.today(), breaks=breaks)
     if request.GET.get("print") == "yes":
         return _render_printout(request, parsed)
-    page = build_whats_on_page(parsed, now=dates.now(), calendar=school_calendar(), breaks=breaks)
-    context = {"results": page, "parsed": parsed, "today": dates.today(), "is_staff": _is_staff(request)}
+    page = build_whats_on_page(parsed, now=settable_clock.now(), calendar=school_calendar(), breaks=breaks)
+    context = {"results": page, "parsed": parsed, "today": settable_clock.today(), "is_staff": _is_staff(request)}
     return render(request, "localoffer/whats_on/index.html", context)
 
 
@@ -44,14 +44,14 @@ def _is_staff(request: HttpRequest) -> bool:
 
 def _render_printout(request: HttpRequest, parsed: ParsedSelection) -> HttpResponse:
     calendar = school_calendar()
-    slots = find_shown_slots(parsed, dates.now(), calendar)
+    slots = find_shown_slots(parsed, settable_clock.now(), calendar)
     context = {
         "heading": describe_span(parsed.span),
         "filters": [without_postcodes(chip.text) for chip in list_chips(parsed)],
         "activities": build_printout(slots, calendar),
         "term_dates_notice": describe_missing_terms(calendar.find_unknown_day(parsed.span.first, parsed.span.last)),
         "parsed": parsed,
-        "today": dates.today(),
+        "today": settable_clock.today(),
     }
     return render(request, "localoffer/whats_on/printout.html", context)
 
@@ -59,7 +59,7 @@ def _render_printout(request: HttpRequest, parsed: ParsedSelection) -> HttpRespo
 @require_safe
 @request_cache_scope()
 def whats_on_calendar(request: HttpRequest) -> HttpResponse:
-    parsed = parse_selection(request.GET, today=dates.today(), breaks=school_breaks())
+    parsed = parse_selection(request.GET, today=settable_clock.today(), breaks=school_breaks())
     if parsed.date_notice:
         # A phone keeps fetching a subscription, and would add sessions on dates that nobody chose.
         return _render_calendar("What's on", (), parsed.date_notice)
@@ -69,7 +69,7 @@ def whats_on_calendar(request: HttpRequest) -> HttpResponse:
     slots = find_slots(
         first,
         last,
-        now=dates.now(),
+        now=settable_clock.now(),
         calendar=calendar,
         with_places=False,
         narrowed=parsed.narrowed,
@@ -83,5 +83,5 @@ def whats_on_calendar(request: HttpRequest) -> HttpResponse:
 
 
 def _render_calendar(name: str, sessions: Iterable[ListingSession], notice: str) -> HttpResponse:
-    file = build_calendar(name, sessions, site=settings.SITE_URL, now=dates.now(), description=notice)
+    file = build_calendar(name, sessions, site=settings.SITE_URL, now=settable_clock.now(), description=notice)
     return HttpResponse(file, content_type=CONTENT_TYPE)

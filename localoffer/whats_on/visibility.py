@@ -15,7 +15,7 @@ from localoffer.schedules.holiday_schemes import match_holiday_schemes
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.schedules.slots import Slot, drop_opening_hours, load_next_slots
 from search.areas.current import Area, area
-from search.lib import dates
+from signpost import settable_clock
 
 _LOOK_AHEAD = timedelta(days=366)
 
@@ -57,7 +57,7 @@ def get_visibility(listing: Service) -> Visibility:
 
 
 def _load_upcoming_slots(listings: QuerySet[Service]) -> defaultdict[UUID, list[Slot]]:
-    now = dates.now()
+    now = settable_clock.now()
     upcoming = defaultdict(list)
     for slot in load_next_slots(listings, now, now.date() + _LOOK_AHEAD, school_calendar()):
         upcoming[slot.service_id].append(slot)

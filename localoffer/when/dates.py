@@ -4,7 +4,7 @@ from collections.abc import Collection, Sequence
 from datetime import date, timedelta
 
 from localoffer.when.types import DAY_CODES, Doubt, Kind, Part, WrittenDate
-from search.lib.dates import today
+from signpost.settable_clock import today
 
 # A date with no year is looked for in the twelve months that start this long ago.
 _LOOK_BACK = timedelta(days=60)

@@ -8,7 +8,7 @@ from localoffer.when.claims import SHORT_TEXT_LENGTH, Claim, find_claims
 from localoffer.when.fitting import Values, apply_claims, fits, get_days, get_season, is_weekly, says_weekly
 from localoffer.when.headings import is_plain_heading
 from localoffer.when.types import Kind, Repeat
-from search.lib.dates import today
+from signpost.settable_clock import today
 
 # Times on this many days are opening hours, which a group or course in the description does not change.
 _OPENING_HOURS_DAYS = 4

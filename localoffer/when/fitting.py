@@ -7,7 +7,7 @@ from localoffer.when.claims import Claim
 from localoffer.when.dates import get_day_code, list_months, list_months_off, resolve_dates
 from localoffer.when.hours import find_exact_hours
 from localoffer.when.types import OTHER_SEASON, Clock, Kind, Part, Repeat, WrittenDate
-from search.lib.dates import today
+from signpost.settable_clock import today
 
 # A session keyed by the field names of `Schedule`. A stored guess has no empty fields, and ISO strings for dates.
 Values = dict[str, Any]

@@ -6,7 +6,7 @@ from functools import lru_cache
 from localoffer.when.claims import OTHER_SUBJECTS, find_claims, may_mention_time, split_words
 from localoffer.when.grammar import find_parts
 from localoffer.when.types import Kind, Repeat, WrittenDate
-from search.lib.dates import today
+from signpost.settable_clock import today
 
 _YES = {"yes", "y", "true", "1", "x", "✓", "✔"}
 _NO = {"no", "n", "false", "0"}

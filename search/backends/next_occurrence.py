@@ -6,8 +6,8 @@ from datetime import date, datetime, time
 from itertools import takewhile
 
 from search.documents import DAY_PARTS, DAYS
-from search.lib import dates
 from search.query import Preference, SearchRequest, codes_of, days_of
+from signpost import settable_clock
 
 # Start and end, as Unix timestamps.
 Window = tuple[int, int]
@@ -58,12 +58,16 @@ class OccurrenceFilter:
         """Return the latest of the sorted `starts` that is before `since` on the same day."""
         moments = map(datetime.fromisoformat, starts)
         earlier = list(takewhile(lambda moment: moment < self.since, moments))
-        return earlier[-1] if earlier and earlier[-1].astimezone(dates.LONDON).date() == self.since.date() else None
+        return (
+            earlier[-1]
+            if earlier and earlier[-1].astimezone(settable_clock.LONDON).date() == self.since.date()
+            else None
+        )
 
     def _matches(self, moment: datetime) -> bool:
         if moment < self.since or not self.is_narrow:
             return moment >= self.since
-        local = moment.astimezone(dates.LONDON)
+        local = moment.astimezone(settable_clock.LONDON)
         if self.last and local.date() > self.last:
             return False
         return (not self.weekdays or local.weekday() in self.weekdays) and (
@@ -77,9 +81,9 @@ class OccurrenceFilter:
 def occurrence_filter(request: SearchRequest) -> OccurrenceFilter:
     """Return the filter for the request's dates, weekdays and parts of the day, starting no earlier than now."""
     days = [day for preference in request.preferences for stretch in preference.dates for day in stretch]
-    since = dates.now()
+    since = settable_clock.now()
     if days:
-        since = max(since, datetime.combine(min(days), time(), dates.LONDON))
+        since = max(since, datetime.combine(min(days), time(), settable_clock.LONDON))
     parts = _allowed_codes(request, "time", DAY_PARTS)
     return OccurrenceFilter(
         since, frozenset(map(DAYS.index, _allowed_codes(request, "day", DAYS))), parts, max(days, default=None)
@@ -90,7 +94,7 @@ def windows(preference: Preference) -> list[Window]:
     """Return the future time windows for a preference's dates and hours."""
 
     def at(day: date, hour: time = time.min) -> int:
-        return round(datetime.combine(day, hour, dates.LONDON).timestamp())
+        return round(datetime.combine(day, hour, settable_clock.LONDON).timestamp())
 
     if preference.hours:
         ranges = [
@@ -98,7 +102,7 @@ def windows(preference: Preference) -> list[Window]:
         ]
     else:
         ranges = [(at(first), at(last, time.max)) for first, last in preference.dates]
-    now = int(dates.now().timestamp())
+    now = int(settable_clock.now().timestamp())
     return [(max(opens, now), closes) for opens, closes in ranges if closes > now]
 
 

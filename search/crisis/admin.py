@@ -17,8 +17,8 @@ from search.crisis import checks as crisis_checks
 from search.crisis import local_contacts
 from search.crisis.forms import CrisisContactForm, InstructionsForm, LocalNumbersForm
 from search.crisis.theme_help import EMERGENCY_INSTRUCTION
-from search.lib import dates
 from search.models import CrisisContact, CrisisInstruction
+from signpost import settable_clock
 from signpost.screens.action_view import ActionView, Crumb
 from signpost.screens.viewsets import StaffModelViewSet
 
@@ -57,7 +57,7 @@ class ConfirmOnSaveMixin:
     form: Any
 
     def save_instance(self) -> CrisisContact:
-        self.form.instance.confirmed_on = dates.today()
+        self.form.instance.confirmed_on = settable_clock.today()
         self.form.instance.confirmed_by = self.request.user
         saved: CrisisContact = super().save_instance()  # type: ignore[misc]  # a mixin
         return saved
@@ -100,11 +100,13 @@ class ConfirmView(TaskView):
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         contacts = CrisisContact.objects.select_related("confirmed_by")
         return super().get_context_data(
-            contacts=contacts, errors=list(crisis_checks.validate_contacts(contacts, on=dates.today())), **kwargs
+            contacts=contacts,
+            errors=list(crisis_checks.validate_contacts(contacts, on=settable_clock.today())),
+            **kwargs,
         )
 
     def run(self, **values: Any) -> None:
-        CrisisContact.objects.confirm(by=self.by, on=dates.today())
+        CrisisContact.objects.confirm(by=self.by, on=settable_clock.today())
 
 
 class LocalNumbersView(TaskView):

@@ -8,9 +8,9 @@ from wagtail.log_actions import log
 
 from search.crisis.local_contacts import LOCAL_CONTACTS, build_contact, get_missing_slugs
 from search.crisis.theme_help import get_instructions
-from search.lib import dates
 from search.lib.placeholders import reject_placeholder
 from search.models import CrisisContact, CrisisTheme
+from signpost import settable_clock
 from signpost.inputs.phone import clean_phone_field, validate_phone
 
 
@@ -59,7 +59,7 @@ class LocalNumbersForm(forms.Form):
                 contact = build_contact(slug)
                 contact.phone = phone
                 contact.hours = self.cleaned_data[f"{slug}-hours"]
-                contact.confirmed_on = dates.today()
+                contact.confirmed_on = settable_clock.today()
                 contact.confirmed_by = by
                 contact.save()
                 log(contact, "wagtail.create")

@@ -10,9 +10,9 @@ from search.documents import SearchDocument
 from search.exceptions import ClusterUnavailableError, DocumentsRejectedError, SearchError
 from search.indexing.outbox import CLUSTER_WRITE_FAILED, describe_error, drain, index, validate_document
 from search.indexing.replicas import Replica, get_replicas
-from search.lib import dates
 from search.models import Note
 from search.registry import all_documents, source
+from signpost import settable_clock
 
 LOCK_TIMEOUT_SECONDS = 60.0
 # The most documents that an editor's save has to wait for.
@@ -79,7 +79,7 @@ def _was_refreshed_today(replica: Replica) -> bool:
 
 
 def _today() -> str:
-    return dates.today().isoformat()
+    return settable_clock.today().isoformat()
 
 
 def bring_up_to_date() -> IndexingResult:

@@ -17,7 +17,7 @@ from search.geography import find_place
 from search.languages.detection import detect_language
 from search.languages.translation import apply_translation, translate_query
 from search.lexicon import thesaurus
-from search.lib import analysis, dates
+from search.lib import analysis
 from search.lib.language_codes import ENGLISH
 from search.lib.request_cache import cache_per_request
 from search.parser import MEANING, NEGATION_PREFIX, ParsedQuery, ParserContext, Part, parse_query, vocabulary
@@ -38,6 +38,7 @@ from search.query import SORTS, Near, Preference, SearchRequest, codes_of, verba
 from search.registry import Term
 from search.semantic import embeddings, example_phrases
 from search.semantic.purpose import classify_purpose
+from signpost import settable_clock
 
 # This many characters of a query are parsed, searched and repeated in links. Crisis detection reads beyond it, and
 # HELP_NOW carries its result to later pages.
@@ -341,8 +342,8 @@ def _parser_context(synonyms: thesaurus.Thesaurus) -> ParserContext:
     places_in = cache(geography.places_in)
     terms = {facet: registry.vocabulary(facet) for facet in (*FACETS, SCHOOL)}
     return ParserContext(
-        today=dates.today(),
-        time_of_day=dates.now().time(),
+        today=settable_clock.today(),
+        time_of_day=settable_clock.now().time(),
         terms=terms | {"need": _with_synonyms(terms["need"], synonyms)},
         breaks=registry.school_breaks(),
         places=lambda words: places_in(tuple(words)),

@@ -5,9 +5,9 @@ from datetime import date, datetime, timedelta
 from django.db import transaction
 from django.db.models import F
 
-from search.lib import dates
 from search.models import CountedForm, UnmetNeed
 from search.unmet_needs.summary import SECONDS_VALID, SearchSummary
+from signpost import settable_clock
 from signpost.dates import first_of_month
 from signpost.errors import ErrorDetail
 
@@ -24,7 +24,7 @@ RATE_LIMITED = ErrorDetail("The hourly limit has been reached.", code="rate_limi
 
 def claim_token(mark: str) -> list[ErrorDetail]:
     """Record a form's token as used. Return an error if it was already used or the hourly limit is reached."""
-    this_hour = datetime.now(dates.LONDON).replace(minute=0, second=0, microsecond=0)
+    this_hour = datetime.now(settable_clock.LONDON).replace(minute=0, second=0, microsecond=0)
     CountedForm.objects.filter(hour__lt=this_hour - TOKEN_RETENTION).delete()
     if CountedForm.objects.filter(mark=mark).exists():
         return [ALREADY_COUNTED]
@@ -43,7 +43,7 @@ def count_unmet_need(*, asking: SearchSummary, month: date, times: int = 1) -> N
             month=first, area=asking.area, age_band=asking.age_band, facet=facet, code=code
         )
         UnmetNeed.objects.filter(pk=row.pk).update(times=F("times") + times)
-    UnmetNeed.objects.filter(month__lt=months_before(dates.today(), RETENTION_MONTHS)).delete()
+    UnmetNeed.objects.filter(month__lt=months_before(settable_clock.today(), RETENTION_MONTHS)).delete()
 
 
 def months_before(day: date, months: int) -> date:

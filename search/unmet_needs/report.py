@@ -7,10 +7,10 @@ from datetime import date
 import numpy as np
 
 from search import registry
-from search.lib import dates
 from search.models import UnmetNeed
 from search.unmet_needs.disclosure_control import suppression_mask, with_margins
 from search.unmet_needs.summary import age_band_names
+from signpost import settable_clock
 from signpost.dates import AcademicYear
 
 # The axes that a table can be grouped by, in display order.
@@ -45,7 +45,7 @@ def choices() -> dict[str, dict[str, str]]:
 
     Only months that have ended are offered. Two readings of this month's table could differ by one family's search.
     """
-    rows = UnmetNeed.objects.filter(facet="", month__lt=dates.today().replace(day=1))
+    rows = UnmetNeed.objects.filter(facet="", month__lt=settable_clock.today().replace(day=1))
     months = sorted(set(rows.values_list("month", flat=True)), reverse=True)
     return {
         "area": {value: value or "No area given" for value in sorted(set(rows.values_list("area", flat=True)))},

@@ -22,8 +22,8 @@ from cms.models.operations import SiteLaunch
 from search import bootstrap
 from search.backends.embedded.checks import get_sqlite_problem
 from search.crisis.checks import CONFIRMATION_PERIOD
-from search.lib import dates
 from search.models import CrisisContact
+from signpost import settable_clock
 from tests.cms.support.sign_in import pass_second_factor
 from tests.databases import ROOT
 
@@ -47,7 +47,9 @@ def test_first_launch_requires_confirmed_crisis_contacts(settings, django_user_m
     with pytest.raises(ImproperlyConfigured, match="Childline: nobody has confirmed this number yet"):
         start()
 
-    CrisisContact.objects.confirm(by=django_user_model.objects.create_user("it@council.example"), on=dates.today())
+    CrisisContact.objects.confirm(
+        by=django_user_model.objects.create_user("it@council.example"), on=settable_clock.today()
+    )
     start()
 
 
@@ -150,12 +152,12 @@ def editor(django_user_model):
 
 
 def let_confirmation_expire():
-    CrisisContact.objects.update(confirmed_on=dates.today() - CONFIRMATION_PERIOD - timedelta(days=1))
+    CrisisContact.objects.update(confirmed_on=settable_clock.today() - CONFIRMATION_PERIOD - timedelta(days=1))
 
 
 def test_a_live_site_restarts_with_overdue_numbers_and_warns_editors(settings, client, editor, caplog):
     settings.IS_HTTPS = True
-    CrisisContact.objects.confirm(by=editor, on=dates.today())
+    CrisisContact.objects.confirm(by=editor, on=settable_clock.today())
     checks.check()
     client.force_login(editor)
     pass_second_factor(client, editor)

@@ -10,10 +10,10 @@ from search import query, ranking
 from search.documents import DocumentPlace, Point, SearchDocument
 from search.exceptions import SearchError
 from search.lexicon import thesaurus
-from search.lib import dates
 from search.parser import ParserContext, parse_query
 from search.pipeline.parameters import read_parameters
 from search.query import Near, Preference, SearchRequest
+from signpost import settable_clock
 from tests.errors import raises_code
 
 HOME = Near(Point(52.40, -1.50), "CV1")
@@ -21,7 +21,7 @@ CLUB = SearchDocument(id="club", kind="activity", url="/", title="Swimming club"
 
 
 def in_days(days):
-    return datetime.combine(dates.today() + timedelta(days=days), time(12), dates.LONDON)
+    return datetime.combine(settable_clock.today() + timedelta(days=days), time(12), settable_clock.LONDON)
 
 
 def first(embedded, *documents, **request):
@@ -57,7 +57,9 @@ def test_recently_confirmed_listing_is_boosted(embedded):
 
 
 def test_freshness_does_not_outweigh_text_score(embedded):
-    aside = replace(CLUB, id="a", title="Club", body="swimming", confirmed_on=dates.today(), occurrences=(in_days(1),))
+    aside = replace(
+        CLUB, id="a", title="Club", body="swimming", confirmed_on=settable_clock.today(), occurrences=(in_days(1),)
+    )
 
     assert first(embedded, aside, replace(CLUB, id="b", confirmed_on=in_days(-900).date())) == ["b", "a"]
 
@@ -168,7 +170,7 @@ def test_exact_day_and_time_slot_ranks_first(index):
     both = {"day": frozenset({"saturday", "monday"}), "time": frozenset({"morning", "afternoon"})}
     apart = replace(CLUB, id="a", codes=both | {"slot": frozenset({"saturday-afternoon", "monday-morning"})})
     at_once = replace(CLUB, id="b", codes=both | {"slot": frozenset({"saturday-morning", "monday-afternoon"})})
-    preferences = parse_query("saturday mornings", ParserContext(dates.today())).preferences
+    preferences = parse_query("saturday mornings", ParserContext(settable_clock.today())).preferences
 
     assert first(index, apart, at_once, preferences=preferences) == ["b", "a"]
     result = index.search(SearchRequest(preferences=preferences))
@@ -180,7 +182,7 @@ def test_negated_match_ranks_below_wrong_age(embedded, refusal):
     unwanted = replace(CLUB, id="a", codes={"delivery": frozenset({"online"}), "day": frozenset({"sunday"})})
     for_adults = replace(CLUB, id="b", minimum_age=18, codes={"delivery": frozenset({"in_person"})})
     others = (replace(CLUB, id=f"other {number}", title="Club") for number in range(9))
-    preferences = parse_query(f"{refusal}, age 7", ParserContext(dates.today())).preferences
+    preferences = parse_query(f"{refusal}, age 7", ParserContext(settable_clock.today())).preferences
 
     order = first(embedded, unwanted, for_adults, *others, preferences=preferences)
 

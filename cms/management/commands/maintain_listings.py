@@ -11,8 +11,8 @@ from localoffer.reviews.actions.hide import hide_overdue
 from localoffer.reviews.actions.request import send_review_requests
 from search.crisis import checks as crisis_checks
 from search.indexing import actions as indexing_actions
-from search.lib import dates
 from search.models import CrisisContact
+from signpost import settable_clock
 from signpost.cli.base import QuickStartCommand
 
 
@@ -25,7 +25,7 @@ class Command(QuickStartCommand):
     )
 
     def handle(self, *args: Any, **options: Any) -> None:
-        today = dates.today()
+        today = settable_clock.today()
         removed = {label: remove(today) for label, remove in TIME_LIMITS.items()}
         # Before the requests, so that no provider is asked to confirm an expired listing.
         expired = hide_expired_listings(today=today)

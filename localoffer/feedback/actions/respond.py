@@ -14,7 +14,7 @@ from localoffer.feedback.actions.submit import erase, notify_owner
 from localoffer.feedback.safeguarding import READ_DISCLOSURE, notify_comment_returned, notify_safeguarding
 from localoffer.lib.personal_data import find_personal_data
 from localoffer.models import Comment, CommentState, Ground, OfferSettings
-from search.lib import dates
+from signpost import settable_clock
 from signpost.errors import ErrorDetail
 
 CONTACT_RETENTION_DAYS = 28  # after the response
@@ -110,7 +110,7 @@ def record_change(*, comment: Comment, changed: str, changed_address: str, by: A
     if changed.strip():
         locked.changed = changed
         locked.changed_address = changed_address
-        locked.changed_on = dates.today()
+        locked.changed_on = settable_clock.today()
     elif locked.changed:
         locked.changed = ""
         locked.changed_address = ""
@@ -124,7 +124,7 @@ def record_change(*, comment: Comment, changed: str, changed_address: str, by: A
 def record_call(*, comment: Comment, by: AbstractBaseUser) -> None:
     """Record that the sender was given the response by phone. Raises ActionError."""
     locked = _lock_and_validate(comment, "ring", by)
-    locked.rung_on = dates.today()
+    locked.rung_on = settable_clock.today()
     _save_and_log(locked, "ring", by)
 
 
@@ -144,7 +144,7 @@ def refer(*, comment: Comment, by: AbstractBaseUser) -> None:
     rules = OfferSettings.load()
     _unpublish(locked)
     if locked.state != CommentState.WAITING:
-        locked.due_on = dates.today() + timedelta(days=rules.days_to_answer)  # it needs a new response
+        locked.due_on = settable_clock.today() + timedelta(days=rules.days_to_answer)  # it needs a new response
     locked.state = CommentState.REFERRED
     locked.referred_on = timezone.now()
     locked.acknowledged_on = None
@@ -204,7 +204,7 @@ def _unpublish(comment: Comment) -> None:
 def _save_decision(comment: Comment, state: CommentState, by: AbstractBaseUser) -> None:
     state_changed = comment.state != state  # rewording a response does not notify the sender again
     if state_changed:
-        comment.answered_on = dates.today()
+        comment.answered_on = settable_clock.today()
         comment.rung_on = None
     comment.state = state
     comment.decided_by = by.pk

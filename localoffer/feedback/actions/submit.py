@@ -12,7 +12,7 @@ from localoffer.lib.screening.messages import screen_message
 from localoffer.models import Comment, CommentState, OfferSettings
 from localoffer.models.feedback import READ_TODAY_STATUSES
 from localoffer.permissions import has_active_permission
-from search.lib import dates
+from signpost import settable_clock
 from signpost.dates import format_date
 
 COMMENT_ADMIN_PATH = "/admin/comment/"
@@ -29,7 +29,7 @@ def submit_comment(*, about: Subject, theme: str, words: str, token: str, contac
     is_flagged = screening.flag_reason in READ_TODAY_STATUSES
     rules = OfferSettings.load()
     owner = rules.comments_owner if has_active_permission(rules.comments_owner, RESPOND_PERMISSION) else None
-    today = dates.today()
+    today = settable_clock.today()
     with transaction.atomic():
         saved, is_new = Comment.objects.get_or_create(
             token=token,

@@ -18,14 +18,14 @@ from localoffer.models import Comment, CommentState
 from localoffer.models.feedback import CommentQuerySet
 from localoffer.ui.tables import DayColumn
 from localoffer.ui.views import BaseAdminView, RadioFilter, WorkListViewSet
-from search.lib import dates
+from signpost import settable_clock
 from signpost.screens.action_view import Crumb
 
 # The label of each outstanding task, and the comments that have it.
 _TO_DO: dict[str, tuple[str, Callable[[CommentQuerySet], CommentQuerySet]]] = {
     "waiting": ("Awaiting response", CommentQuerySet.waiting),
-    "overdue": ("Response overdue", lambda comments: comments.overdue(dates.today())),
-    "promised": ("Action overdue", lambda comments: comments.promised(dates.today())),
+    "overdue": ("Response overdue", lambda comments: comments.overdue(settable_clock.today())),
+    "promised": ("Action overdue", lambda comments: comments.promised(settable_clock.today())),
     "ring": ("Phone call needed", CommentQuerySet.needing_call),
     "disclosures": ("Referred to safeguarding", CommentQuerySet.disclosures),
     "unread": ("Referred to safeguarding, unread", CommentQuerySet.unread_disclosures),
@@ -81,7 +81,7 @@ class CommentView(BaseAdminView, DetailView):
         comment = self.object
         return super().get_context_data(
             acts=self._list_actions(),
-            is_late=comment.state == CommentState.WAITING and comment.due_on < dates.today(),
+            is_late=comment.state == CommentState.WAITING and comment.due_on < settable_clock.today(),
             mailbox_warning=get_mailbox_warning() if comment.state == CommentState.REFERRED else "",
             **kwargs,
         )

@@ -15,14 +15,14 @@ from localoffer.listings.link_checker import guides_with_broken_links
 from localoffer.models import GuidePage
 from localoffer.ui.tables import DayColumn
 from localoffer.ui.views import RadioFilter
-from search.lib import dates
+from signpost import settable_clock
 from signpost.pages.viewsets import PageTypeIndexView
 
 
 def _filter_by_task(guides: QuerySet[GuidePage], name: str, task: str) -> QuerySet[GuidePage]:
     if task == "links":
         return guides.filter(live=True, pk__in=guides_with_broken_links())
-    return guides.filter(match_overdue(dates.today()))
+    return guides.filter(match_overdue(settable_clock.today()))
 
 
 class GuideFilterSet(WagtailFilterSet):

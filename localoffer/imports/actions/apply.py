@@ -46,7 +46,7 @@ from localoffer.models import (
 from localoffer.models.services.merge import get_current_listing_id
 from localoffer.reviews.actions.date_conflicts import withdraw_date_flags
 from localoffer.suggestions.suggester import Suggester
-from search.lib import dates
+from signpost import settable_clock
 from signpost.caching.table_versions import ignore_other_writers
 from signpost.transactions import batch_transaction, update_in_batches
 
@@ -101,7 +101,7 @@ class _PlanApplier:
         self.suggester = Suggester() if plan.accepts_suggestions else None
         self.terms = Terms(source=self.source)
         self.reason = import_change_reason(IMPORTED, self.source, plan.pk)
-        self.today = dates.today()
+        self.today = settable_clock.today()
 
     def next_batch(self) -> bool:
         """Apply the next batch of rows. Return False if none were left."""

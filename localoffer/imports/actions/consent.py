@@ -16,7 +16,7 @@ from localoffer.imports.writer.bulk_history import update_with_history
 from localoffer.imports.writer.undo_log import Changed
 from localoffer.listings.change_log import record_changes
 from localoffer.models import Contact, Service
-from search.lib import dates
+from signpost import settable_clock
 
 MAX_BASIS_LENGTH = 255
 
@@ -38,12 +38,12 @@ def record_consent(
     undoing the plan hides them again. Raises ActionError if the basis or date is invalid.
     """
     basis = basis.strip()
-    on = on or dates.today()
+    on = on or settable_clock.today()
     if not basis:
         raise ActionError("Enter how consent was given.", code="consent_details_required")
     if len(basis) > MAX_BASIS_LENGTH:
         raise ActionError(f"Describe the consent in {MAX_BASIS_LENGTH} characters or fewer.", code="max_length")
-    if on > dates.today():
+    if on > settable_clock.today():
         raise ActionError("The date of consent cannot be in the future.", code="future_date")
 
     contacts = list(contacts_without_consent(service_ids).select_for_update(of=("self",)))

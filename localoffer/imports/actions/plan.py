@@ -37,7 +37,7 @@ from localoffer.imports.writer.results import ComparisonResult
 from localoffer.models import Choice, ImportPlan, Outcome, PlanRow, PlanState, Rhythm, RowKind, Source, SourceRecord
 from localoffer.models.imports import SCHOOLS_SOURCE
 from localoffer.suggestions.suggester import Suggester
-from search.lib import dates
+from signpost import settable_clock
 from signpost.caching.table_versions import ignore_other_writers
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.tables.accents import warn_about_accents
@@ -144,7 +144,7 @@ def populate_plan(
         # A table stays until the review ends, so that its columns can be changed. Skipped ones may be personal.
         if SKIP in plan.source.columns.values() or not read_columns(plan):
             delete_upload(plan)
-        source.last_read_on = dates.today()
+        source.last_read_on = settable_clock.today()
         source.save(update_fields=["last_read_on"])
     plan.save()
     return plan

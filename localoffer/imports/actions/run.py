@@ -29,7 +29,7 @@ from localoffer.listings.provenance import IMPORTED, import_change_reason
 from localoffer.models import ImportPlan, Outcome, PlanRow, PlanState, Source, SourceRecord
 from localoffer.reviews.actions.date_conflicts import withdraw_date_flags
 from localoffer.suggestions.suggester import Suggester
-from search.lib import dates
+from signpost import settable_clock
 from signpost.caching.table_versions import ignore_other_writers
 from signpost.transactions import batch_transaction, batched, discard_writes, update_in_batches
 
@@ -97,7 +97,7 @@ class _ImportRun:
     def __post_init__(self) -> None:
         self.warnings = WarningLog()
         self.outcome = ImportCounts()
-        self.today = dates.today()
+        self.today = settable_clock.today()
         self.report: ImportPlan | None = None
         self.errors: list[tuple[str, InvalidRowError]] = []
 

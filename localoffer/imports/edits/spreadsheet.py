@@ -25,7 +25,7 @@ from localoffer.models.services.availability import WAIT_FIELDS, get_wait_change
 from localoffer.models.services.choices import PUBLIC_STATUSES
 from localoffer.privacy.masking import get_text_masker
 from localoffer.schedules.conflicts import describe_conflict, find_conflicting_phrases
-from search.lib import dates
+from signpost import settable_clock
 from signpost.exports.control_characters import strip_control_characters
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import MAX_LONG_TEXT
@@ -138,7 +138,7 @@ class _SheetReader:
         edited.description = edits.get("description", service.description)
         if "times" in edits:
             edits["times"].preview(edited)
-        if phrases := find_conflicting_phrases(edited, dates.today()):
+        if phrases := find_conflicting_phrases(edited, settable_clock.today()):
             self.warnings[describe_conflict(phrases[0])].add(row.number)
 
     def _find_listing(self, row: Row, services: Mapping[Any, Service]) -> Service:
@@ -240,7 +240,7 @@ def _validate_together(service: Service, values: Mapping[Column, Any]) -> None:
         for name, value in fields.items():
             setattr(edited, name, value)
         edited.clean()
-        get_wait_changes(service, fields, dates.today())
+        get_wait_changes(service, fields, settable_clock.today())
 
 
 def apply_rows(plan: ImportPlan, rows: list[PlanRow], *, by: AbstractBaseUser | None) -> None:
@@ -282,7 +282,7 @@ def _queue_row(
     if edit := venues.find_edit(service, values):
         save_edit(edit, service, writer)
     entered = {column.key: value for column, value in values.items()}
-    for name, value in get_wait_changes(service, entered, dates.today()).items():
+    for name, value in get_wait_changes(service, entered, settable_clock.today()).items():
         writer.change(service, service, name, value)
     for column, value in values.items():
         if not isinstance(column, VenueColumn) and column.key not in WAIT_FIELDS:

@@ -9,7 +9,7 @@ from pydantic import Field, ValidateAs
 
 from localoffer.imports.formats.record import Record, Unusable
 from localoffer.models import Status
-from search.lib import dates
+from signpost import settable_clock
 from signpost.dates import format_date
 from signpost.tables.dates import parse_uk_date
 
@@ -64,7 +64,7 @@ def read_date(text: str) -> date | None:
         return None
     with suppress(ValueError, OverflowError):
         moment = datetime.fromisoformat(text.replace(" UTC", "Z"))
-        return (moment.astimezone(dates.LONDON) if moment.tzinfo else moment).date()
+        return (moment.astimezone(settable_clock.LONDON) if moment.tzinfo else moment).date()
     return parse_uk_date(text)
 
 
@@ -99,7 +99,7 @@ def _read_window(row: Visibility) -> tuple[bool, date | None]:
     if len(window) < 2:
         return False, None
     first, last = window
-    today = dates.today()
+    today = settable_clock.today()
     if first and first > today:
         row.warn("visible_from", f"is {format_date(first)}, {NOT_PUBLIC}. Import it again on or after that date")
         return False, None

@@ -19,7 +19,7 @@ from localoffer.schedules.opening_hours import select_sessions
 from localoffer.schedules.school_calendar import school_calendar
 from search.areas.current import area
 from search.geography import district_centroid
-from search.lib import dates
+from signpost import settable_clock as dates
 
 
 @dataclass(slots=True)

@@ -13,7 +13,7 @@ from localoffer.imports.summary import summarize_listing
 from localoffer.imports.term_mapping import Terms
 from localoffer.models import Choice, ImportPlan, Kind, Outcome, PlanRow, PlanState, RowKind, Service
 from localoffer.models.services.choices import PLACE_TO_GO
-from search.lib import dates
+from signpost import settable_clock
 
 FIGURES = {"topic": "a topic", "place": "a place", "dates": "dates", "contact": "a phone or email"}
 
@@ -88,7 +88,7 @@ def present_rows(plan: ImportPlan, rows: Iterable[PlanRow]) -> list[TableRow]:
         if row.kind == RowKind.ADD and row.row:
             with suppress(InvalidRowError):  # applying the row reports it
                 listing = parse_listing(row.row, terms=terms, source=source)
-                item.summary = list(summarize_listing(listing, today=dates.today()))
+                item.summary = list(summarize_listing(listing, today=settable_clock.today()))
         presented.append(item)
     return presented
 

@@ -16,7 +16,7 @@ from localoffer.imports.term_mapping import Terms
 from localoffer.imports.writer.batch import Batch
 from localoffer.models import ImportPlan, PlanRow, PlanState, RowKind, SchoolImport, Source
 from localoffer.models.imports import NEW_URN, SCHOOLS_SOURCE
-from search.lib import dates
+from signpost import settable_clock
 from signpost.caching.table_versions import ignore_other_writers
 from signpost.dates import format_date
 from signpost.tables.reader import describe_hidden
@@ -39,7 +39,7 @@ def plan_school_import(
 
     A school is closed only if its own row says so.
     """
-    read = {"last_read_on": dates.today()}
+    read = {"last_read_on": settable_clock.today()}
     source, _ = Source.objects.update_or_create(name=SCHOOLS_SOURCE, defaults=read, create_defaults=ATTRIBUTION | read)
     authorities = sorted({f"{row.get('LA') or 'local authority'} ({row['LA (code)']})" for row in extract.rows})
     plan = create_plan(source=source, place=f"{extract.file_name} for {', '.join(authorities)}", by=by)

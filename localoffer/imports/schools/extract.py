@@ -19,8 +19,8 @@ from localoffer.imports.formats.sanitize import sanitize_json
 from localoffer.imports.schools import columns
 from localoffer.imports.schools.columns import Establishment
 from localoffer.models import SchoolImport
-from search.lib import dates
 from search.models import CouncilArea
+from signpost import settable_clock
 from signpost.inputs.bounded_readers import check_archive
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.tables.dates import date_parser
@@ -78,7 +78,7 @@ class _Reader:
     def __init__(self, spool: IO[str], show_progress: bool) -> None:
         self.spool = spool
         self.show_progress = show_progress
-        self.extract = Extract(as_of=dates.today())
+        self.extract = Extract(as_of=settable_clock.today())
         self.area = CouncilArea.objects.values_list("codes", flat=True).first() or []
         # Rows by authority.
         self.totals: Counter[str] = Counter()

@@ -42,7 +42,7 @@ from localoffer.models import (
 )
 from localoffer.privacy.actions import redact_former_contacts, retain_former_address, retain_vacated_location
 from localoffer.suggestions.suggester import Suggester
-from search.lib import dates
+from signpost import settable_clock
 
 # Listings written in one transaction, which holds SQLite's write lock.
 LISTINGS_PER_TRANSACTION = 250
@@ -67,7 +67,7 @@ class Batch:
     lock: bool = True
 
     def __post_init__(self) -> None:
-        self.on = dates.today()
+        self.on = settable_clock.today()
         self.touched: set[UUID] = set()
         # Merged duplicates of which the source has just hidden something.
         self.merged_to_hide: list[ComparisonResult] = []

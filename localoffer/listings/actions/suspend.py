@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from localoffer.exceptions import ActionError
 from localoffer.models import Service, Suspension
-from search.lib import dates
+from signpost import settable_clock
 
 
 @transaction.atomic
@@ -23,7 +23,7 @@ def suspend(*, service: Service, reason: str, by: AbstractBaseUser) -> Suspensio
     if not reason.strip():
         raise ActionError("Enter a reason. Only staff who can suspend listings can read it.", code="reason_required")
     suspension = Suspension.objects.create(service=locked, reason=reason.strip(), suspended_by=by.pk)
-    locked.suspended_on = dates.today()
+    locked.suspended_on = settable_clock.today()
     locked.save_as(by, "Suspended")
     return suspension
 

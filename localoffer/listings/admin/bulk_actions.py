@@ -33,7 +33,7 @@ from localoffer.reviews.actions.flag import flag
 from localoffer.reviews.admin.confirm import CONFIRM, ConfirmerForm
 from localoffer.reviews.admin.flag import FLAG_LABEL, FlagForm
 from localoffer.ui.forms import TermsField
-from search.lib import dates
+from signpost import settable_clock
 from signpost.transactions import batched
 
 
@@ -69,7 +69,7 @@ class ConsentForm(forms.Form):
         max_length=MAX_BASIS_LENGTH,
         help_text="For example, “Each agreed to publication on the directory’s sign-up form”. This is not published.",
     )
-    on = DayField(label="Date of consent", initial=dates.today, may_be_past=True, widget=AdminDateInput)
+    on = DayField(label="Date of consent", initial=settable_clock.today, may_be_past=True, widget=AdminDateInput)
 
 
 class BulkConfirmForm(ConfirmerForm):

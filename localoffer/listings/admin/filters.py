@@ -11,7 +11,7 @@ from localoffer.models import Contact, Phone, Schedule, Service, ServiceAtLocati
 from localoffer.models.services.choices import TYPE_CHOICES
 from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.ui.views import RadioFilter
-from search.lib import dates
+from signpost import settable_clock
 
 NO_SOURCE = "-"
 
@@ -67,7 +67,7 @@ class ServiceFilterSet(WagtailFilterSet):
         fields = ["topic", "need", "kind", "source", "missing", "status", "reach", "checked_by"]
 
     def filter_task(self, listings: ServiceQuerySet, name: str, code: str) -> ServiceQuerySet:
-        return listings.filter(get_task_condition(code, today=dates.today()))
+        return listings.filter(get_task_condition(code, today=settable_clock.today()))
 
     def filter_term(self, listings: ServiceQuerySet, vocabulary: str, code: str) -> ServiceQuerySet:
         return listings.about(vocabulary, [code])

@@ -22,7 +22,7 @@ from localoffer.schedules.opening_hours import get_session_timetable
 from localoffer.schedules.session_keys import SessionKey, make_venue_checksum
 from localoffer.schedules.session_notes import get_full_description, get_unsure_words
 from localoffer.schedules.timetable import Cancellation
-from search.lib import dates
+from signpost import settable_clock
 from signpost.caching.expiry import has_passed
 from signpost.dates import format_hours, format_time
 
@@ -85,7 +85,7 @@ def _list_session(session: Session) -> ListedDate:
     opens = session.starts.time()
     closes = session.ends.time() if session.ends else None
     hours = format_hours(opens, closes)
-    list_id = str(session.key) if session.key.can_be_saved(dates.today()) else ""
+    list_id = str(session.key) if session.key.can_be_saved(settable_clock.today()) else ""
     day = session.starts.date()
     return ListedDate(day, opens, hours, session.place, session.is_public_holiday, doubt=session.doubt, list_id=list_id)
 

@@ -9,7 +9,7 @@ from localoffer import text_checks
 from localoffer.webhooks.delivery import deliver
 from localoffer.webhooks.events import process_queued_changes, purge_old_events
 from localoffer.webhooks.tasks import enqueue_deliveries
-from search.lib import dates
+from signpost import settable_clock
 from signpost.cli.base import QuickStartCommand
 
 
@@ -24,5 +24,5 @@ class Command(QuickStartCommand):
         text_checks.count_failures()  # so that the daily full check does not fall to an editor's dashboard
         now = timezone.now()
         counts = f"{enqueue_deliveries(now=now)} webhooks queued" if queue else str(deliver(now=now))
-        purge_old_events(today=dates.today())
+        purge_old_events(today=settable_clock.today())
         self.stdout.write(f"{changes} changes, {counts}")

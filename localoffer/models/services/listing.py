@@ -43,8 +43,8 @@ from localoffer.models.services.choices import (
 )
 from localoffer.models.services.scenes import Scene
 from localoffer.models.taxonomy import Term
-from search.lib import dates
 from search.query import oldest_at
+from signpost import settable_clock
 
 AGE = [MinValueValidator(0), MaxValueValidator(150)]
 # Terms used by domestic abuse services. Matches "refuge" but not "refugee".
@@ -520,7 +520,7 @@ class Service(PreDeleteMixin, Tracked, ClusterableModel):
     @property
     def availability(self) -> Availability:
         """Today's availability. Show this to the public, instead of the `waiting_` fields."""
-        return get_availability(self, dates.today())
+        return get_availability(self, settable_clock.today())
 
     @property
     def reaches_anywhere(self) -> bool:

@@ -26,7 +26,7 @@ from localoffer.models import (
 from localoffer.providers import editable_fields, emails
 from localoffer.providers.actions import changes
 from localoffer.providers.editable_fields import Value
-from search.lib import dates
+from signpost import settable_clock
 from signpost.dates import format_date
 
 RETENTION_PERIOD = timedelta(days=365)
@@ -77,7 +77,7 @@ def submit_claim(
         existing.save()
         return existing
     offer_settings = OfferSettings.load()
-    today = dates.today()
+    today = settable_clock.today()
     due_on = today + timedelta(days=offer_settings.days_to_review_claim)
     created = Claim.objects.create(
         service=service,
@@ -122,7 +122,7 @@ def accept(
     locked = _lock_pending_claim(claim)
     if version not in (None, locked.version):
         raise ActionError("The provider has changed this since you opened it. Check it again.", code="claim_changed")
-    provider, _ = Provider.objects.get_or_create(email=locked.email, defaults={"joined_on": dates.today()})
+    provider, _ = Provider.objects.get_or_create(email=locked.email, defaults={"joined_on": settable_clock.today()})
     _record_agreement(locked, provider)
     if locked.is_new:
         locked.organization = organization or locked.organization
@@ -144,7 +144,7 @@ def accept(
         organization=access_organization,
         service=None if access_organization else service,
         ended_on=None,
-        defaults={"role": locked.role, "given_on": dates.today(), "given_by": by.pk},
+        defaults={"role": locked.role, "given_on": settable_clock.today(), "given_by": by.pk},
     )
     edited = _fill_listing(locked, service, provider, edits or {}, publish=publish, by=by) if locked.is_new else []
     _decide(locked, ClaimState.ACCEPTED, reason, by)
@@ -177,7 +177,7 @@ def _merge_text(before: str, new: str) -> str:
 @transaction.atomic
 def end_access(*, access: ProviderAccess, by: AbstractBaseUser) -> None:
     """End a provider's access and delete their drafts. Requests already sent stay in the queue."""
-    access.ended_on = dates.today()
+    access.ended_on = settable_clock.today()
     access.ended_by = by.pk
     access.save(update_fields=["ended_on", "ended_by"])
     remaining = access.provider.listings().values("pk")
@@ -217,7 +217,7 @@ def _lock_pending_claim(claim: Claim) -> Claim:
 def _decide(claim: Claim, state: ClaimState, reason: str, by: AbstractBaseUser) -> None:
     claim.state = state
     claim.reason = reason.strip()
-    claim.decided_on = dates.today()
+    claim.decided_on = settable_clock.today()
     claim.decided_by = by.pk
     claim.save()
 

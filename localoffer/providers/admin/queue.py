@@ -18,7 +18,7 @@ from wagtail.admin.views import generic
 
 from localoffer.models import Claim, ClaimState, Patch, RowState
 from localoffer.ui.tables import DayColumn
-from search.lib import dates
+from signpost import settable_clock
 from signpost.dates import format_date
 
 QUEUE_TITLE = "Changes to moderate"
@@ -129,7 +129,7 @@ def _filter_claims(shown: str) -> QuerySet:
     if shown == _DONE:
         return Claim.objects.exclude(state=ClaimState.WAITING)
     if shown == _OVERDUE:
-        return Claim.objects.waiting().filter(due_on__lt=dates.today())
+        return Claim.objects.waiting().filter(due_on__lt=settable_clock.today())
     return Claim.objects.waiting()
 
 
@@ -156,6 +156,6 @@ def _describe_patch(patch: Patch) -> str:
 def _describe_claim(claim: Claim) -> str:
     if claim.state != ClaimState.WAITING or claim.due_on is None:
         return claim.get_state_display()
-    if claim.due_on < dates.today():
+    if claim.due_on < settable_clock.today():
         return f"Answer was due on {format_date(claim.due_on)}"
     return f"Answer by {format_date(claim.due_on)}"

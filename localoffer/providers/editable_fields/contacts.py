@@ -12,7 +12,7 @@ from localoffer.models import Contact, Language, Phone, Service, Term
 from localoffer.privacy.actions import withdraw_consent
 from localoffer.providers.editable_fields.base import Input, Value, clean_text, input_error
 from localoffer.providers.editable_fields.parts import RelatedField
-from search.lib import dates
+from signpost import settable_clock
 
 
 class PhonesField(RelatedField):
@@ -107,7 +107,7 @@ class ContactsField(RelatedField):
             return dict(old)
         if any(fields.values()) and not cleaned.get("agreed"):
             raise input_error("agreed", "Ask them first. Tick this when they agree.", code="consent_required")
-        return fields | {"agreed": dates.today().isoformat() if any(fields.values()) else None}
+        return fields | {"agreed": settable_clock.today().isoformat() if any(fields.values()) else None}
 
     def validate(self, value: dict[str, Any]) -> None:
         if not any(value[name] for name in self.words):

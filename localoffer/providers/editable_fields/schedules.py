@@ -17,7 +17,7 @@ from localoffer.schedules.descriptions import DAY_NAMES, describe_days, describe
 from localoffer.schedules.occurrences import DAYS
 from localoffer.schedules.session_notes import get_full_description
 from localoffer.schedules.yearly_limits import LIMIT_FIELDS, MONTH_CHOICES, YearlyLimits, get_yearly_limits
-from search.lib import dates
+from signpost import settable_clock
 from signpost.dates import format_date, format_hours, format_time, format_weekday_date
 
 # Week-of-month prefixes in Open Referral UK's `byday`.
@@ -123,7 +123,7 @@ class SchedulesField(RelatedField):
         day = cleaned["day"].isoformat() if cleaned.get("day") else None
         if (old is None and day) or (old and "day" in old):
             value["day"] = day
-            if day and day < dates.today().isoformat() and day != (old or {}).get("day"):
+            if day and day < settable_clock.today().isoformat() and day != (old or {}).get("day"):
                 raise input_error("day", "This date has passed. Enter a future date.", code="past_date")
         if (old is None and (days or cleaned.get("start") or not day)) or (old and "byday" in old):
             value["byday"] = days

@@ -14,7 +14,7 @@ from localoffer.models.services.availability import WAIT_FIELDS, get_wait_change
 from localoffer.providers.editable_fields.base import DeletedRowError, Value
 from localoffer.providers.editable_fields.columns import Column
 from localoffer.providers.editable_fields.registry import get_field
-from search.lib import dates
+from signpost import settable_clock
 
 
 def get_row_label(service: Service, key: str, seen: Value, value: Value) -> str:
@@ -56,7 +56,7 @@ def preview(service: Service, values: Mapping[str, Value]) -> Service:
 
 def _get_wait_changes(before: Service, after: Service) -> dict[str, Any]:
     entered = {name: getattr(after, name) for name in WAIT_FIELDS}
-    return get_wait_changes(before, entered, dates.today())
+    return get_wait_changes(before, entered, settable_clock.today())
 
 
 def save_values(service: Service, values: Mapping[str, Value], *, by: Any, reason: str) -> None:

@@ -30,7 +30,7 @@ from localoffer.reports.exports import PDF, csv_response, pdf_response
 from localoffer.reports.governance_port import get_boards
 from localoffer.reports.selectors import get_public_report
 from localoffer.ui.views import BaseAdminView, WorkListViewSet
-from search.lib import dates
+from signpost import settable_clock
 from signpost.dates import AcademicYear, format_date
 from signpost.errors import ErrorDetail
 from signpost.exports.outline import Outline
@@ -47,7 +47,7 @@ def describe_status(year: AcademicYear) -> str:
         return f"Published on {format_date(report.frozen_on)}. {approval}".strip()
     if not validate_freeze(year):
         return "Ready to publish"
-    today = dates.today()
+    today = settable_clock.today()
     if today <= year.last:
         return "Year in progress"
     if find_records_start(today) > year.last and not OfferReview.objects.filter(begins=year.begins).exists():
@@ -57,8 +57,8 @@ def describe_status(year: AcademicYear) -> str:
 
 def list_years() -> list[AcademicYear]:
     """Return the last three academic years, extended to the site's first and to any with a review or report."""
-    current = AcademicYear.containing(dates.today()).begins
-    records_start = AcademicYear.containing(find_records_start(dates.today()))
+    current = AcademicYear.containing(settable_clock.today()).begins
+    records_start = AcademicYear.containing(find_records_start(settable_clock.today()))
     years = [current, current - 2, records_start.begins]
     years += AnnualReport.objects.values_list("begins", flat=True)
     years += OfferReview.objects.values_list("begins", flat=True)
@@ -126,7 +126,7 @@ class BaseYearView(BaseReportView):
 
     @cached_property
     def paper(self) -> Outline:
-        return self.shown.paper if self.shown else build_annual_report(self.year, today=dates.today())
+        return self.shown.paper if self.shown else build_annual_report(self.year, today=settable_clock.today())
 
     @property
     def status_note(self) -> str:

@@ -13,7 +13,7 @@ from localoffer.reports.admin.base import PublicationView, send_draft
 from localoffer.reports.governance_port import get_boards
 from localoffer.reports.short_breaks import get_short_breaks
 from localoffer.ui.views import WorkListViewSet
-from search.lib import dates
+from signpost import settable_clock
 
 
 class StatementView(PublicationView):
@@ -53,7 +53,7 @@ class StatementView(PublicationView):
         return super().get_context_data(
             held=held,
             kinds=[(group, links[group.code]) for group in held.by_kind],
-            to_do=list(held.to_do(today=dates.today())),
+            to_do=list(held.to_do(today=settable_clock.today())),
             standing=get_boards().standing(page) if page else None,
             **kwargs,
         )

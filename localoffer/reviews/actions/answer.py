@@ -11,7 +11,7 @@ from localoffer.exceptions import ActionError
 from localoffer.models import CheckedBy, Flag, ReviewLink, ReviewRequest, Service, Way
 from localoffer.reviews.actions.confirm import Confirmer, confirm, confirm_own_access
 from localoffer.reviews.actions.flag import flag
-from search.lib import dates
+from signpost import settable_clock
 
 
 class Answer(models.TextChoices):
@@ -44,7 +44,7 @@ def record_replies(*, link: ReviewLink, replies: Mapping[UUID, Reply], role: str
     is always recorded.
     """
     locked = ReviewLink.objects.select_for_update().get(pk=link.pk)
-    if not locked.is_usable(dates.today()):
+    if not locked.is_usable(settable_clock.today()):
         raise LinkExpiredError("This link has been used or has expired.", code="link_expired")
     locked.used_at = timezone.now()
     locked.save(update_fields=["used_at"])
@@ -59,7 +59,7 @@ def record_replies(*, link: ReviewLink, replies: Mapping[UUID, Reply], role: str
 def close_if_answered(request: ReviewRequest) -> None:
     """Close `request` if nothing in it is unanswered."""
     if request.closed_on is None and request.is_answered:
-        request.closed_on = dates.today()
+        request.closed_on = settable_clock.today()
         request.save(update_fields=["closed_on"])
 
 

@@ -11,7 +11,7 @@ from localoffer.models import CallReason, CheckedBy, GuideOwner, ReviewRequest, 
 from localoffer.reviews.actions.answer import close_if_answered
 from localoffer.reviews.actions.confirm import Confirmer, confirm
 from localoffer.reviews.actions.request import send
-from search.lib import dates
+from signpost import settable_clock
 
 
 @transaction.atomic
@@ -24,7 +24,7 @@ def record_phone_confirmation(
     unanswered = list(locked.unanswered().filter(pk__in=[service.pk for service in listings]))
     for service in unanswered:
         confirm(service=service, confirmer=confirmer)
-    locked.called_on = dates.today()
+    locked.called_on = settable_clock.today()
     locked.save(update_fields=["called_on"])
     close_if_answered(locked)
     return len(unanswered)
@@ -34,7 +34,7 @@ def record_phone_confirmation(
 def record_unanswered_call(*, request: ReviewRequest, by: AbstractBaseUser) -> None:
     """Record the attempt, which moves the request to the end of the call list."""
     locked = _lock(request)
-    locked.called_on = dates.today()
+    locked.called_on = settable_clock.today()
     locked.save(update_fields=["called_on"])
     log(instance=locked, action="localoffer.review.nobody_answered", user=by)
 
@@ -67,7 +67,7 @@ def correct_address(*, request: ReviewRequest, address: str, by: AbstractBaseUse
         locked.last_sent_on = None
         locked.save(update_fields=["call_reason", "mails_sent", "last_sent_on"])
         log(instance=locked, action="localoffer.review.mend_address", user=by)
-    return send(locked, today=dates.today())
+    return send(locked, today=settable_clock.today())
 
 
 def _check_address_is_free(owner: GuideOwner) -> None:

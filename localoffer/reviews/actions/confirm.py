@@ -15,7 +15,7 @@ from django.db.models import QuerySet
 
 from localoffer.models import AccessFact, CheckedBy, Confirmation, Location, Service, ServiceAtLocation, Way
 from localoffer.oruk.last_modified import last_changes
-from search.lib import dates
+from signpost import settable_clock
 
 CONFIRMED = "Details confirmed"
 WITHDRAWN = "Confirmation withdrawn"
@@ -148,7 +148,7 @@ def _create_confirmation(confirmer: Confirmer, **of: Any) -> Confirmation:
         by=confirmer.by,
         role=" ".join(confirmer.role.split())[:200],
         way=confirmer.way,
-        on=dates.today(),
+        on=settable_clock.today(),
         recorded_by=confirmer.recorded_by.pk if confirmer.recorded_by else None,
         **of,
     )

@@ -8,7 +8,7 @@ from django.db.models import Q, QuerySet
 from localoffer.listings.provenance import DATES_CHECKED, get_manually_edited_fields
 from localoffer.models import Flag, Schedule, Service, SourceRecord
 from localoffer.schedules.conflicts import describe_conflict, find_conflicting_phrases
-from search.lib import dates
+from signpost import settable_clock
 
 
 def flag_date_conflicts() -> int:
@@ -27,7 +27,9 @@ def flag_date_conflicts() -> int:
         if earlier.exists() or _has_edited_sessions(service):
             continue
         with transaction.atomic():
-            Flag.objects.create(service=service, reason=Flag.Reason.DATES, words=words, raised_on=dates.today())
+            Flag.objects.create(
+                service=service, reason=Flag.Reason.DATES, words=words, raised_on=settable_clock.today()
+            )
             _update_flagged_on(service)
         count += 1
     return count
@@ -46,7 +48,7 @@ def withdraw_date_flags() -> None:
 
 def _check(listings: QuerySet[Service]) -> Iterator[tuple[Service, list[str]]]:
     """Yield each listing with the phrases that contradict its sessions."""
-    today = dates.today()
+    today = settable_clock.today()
     for service in listings.prefetch_related("schedules", "places__schedules").iterator(chunk_size=500):
         yield service, find_conflicting_phrases(service, today)
 

@@ -31,8 +31,8 @@ from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.ui.tables import DayColumn
 from localoffer.ui.views import BaseAdminView, WorkListViewSet
-from search.lib import dates
 from search.lib.request_cache import request_cache_scope
+from signpost import settable_clock
 from signpost.screens.action_view import ActionView, Crumb
 
 
@@ -104,7 +104,7 @@ class ReviewsView(ActionView):
         return context
 
     def _get_progress(self) -> dict[str, Any]:
-        today = dates.today()
+        today = settable_clock.today()
         review_rules = load_rules()
         campaign = self.object
         first_checks = get_first_checks(today=today)
@@ -183,8 +183,10 @@ class CallView(BaseReviewView, DetailView):
 
 def _render_summary(service: Service, calendar: SchoolCalendar) -> SafeString:
     """Render the same summary of `service` that providers see from a review email."""
-    listing = present_listing(service, now=dates.now(), calendar=calendar)
-    html = render_to_string("localoffer/reviews/read_by_phone.html", {"listing": listing, "today": dates.today()})
+    listing = present_listing(service, now=settable_clock.now(), calendar=calendar)
+    html = render_to_string(
+        "localoffer/reviews/read_by_phone.html", {"listing": listing, "today": settable_clock.today()}
+    )
     return mark_safe(html)  # noqa: S308 (rendered by a template, which has escaped what it shows)
 
 

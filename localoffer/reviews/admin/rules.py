@@ -10,7 +10,7 @@ from wagtail.admin.views import generic
 
 from localoffer.models import ReviewRule
 from localoffer.reviews.actions.hide import plan_hiding, unhide_listings
-from search.lib import dates
+from signpost import settable_clock
 from signpost.screens.viewsets import StaffModelViewSet
 
 READ_FIRST = (
@@ -42,11 +42,11 @@ class RuleEditView(generic.EditView):
         # Preview the saved rule if the form's numbers are invalid.
         is_clean = not {"days_to_due", "days_to_overdue", "days_to_hidden"} & set(context["form"].errors)
         rule = context["form"].instance if is_clean else self.get_object()
-        return context | {"plan": plan_hiding(rule, today=dates.today()), "rule": rule}
+        return context | {"plan": plan_hiding(rule, today=settable_clock.today()), "rule": rule}
 
     def save_instance(self) -> Any:
         rule = super().save_instance()
-        unhide_listings(rule, today=dates.today())
+        unhide_listings(rule, today=settable_clock.today())
         return rule
 
 

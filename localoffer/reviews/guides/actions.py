@@ -14,7 +14,7 @@ from localoffer.reviews.actions.request import open_owner_request, send
 from localoffer.reviews.guides import questions
 from localoffer.reviews.guides.selectors import OwnedGuide, list_owned_guides
 from localoffer.reviews.guides.wording import digest_wording
-from search.lib import dates
+from signpost import settable_clock
 from signpost.mail import send_notification
 
 
@@ -39,7 +39,7 @@ def delete_former_owners() -> int:
 
 def ask_owners(*, owners: Iterable[GuideOwner]) -> int:
     """Send each owner one email about their unchecked guides, or all if none is. Return how many are on their way."""
-    today = dates.today()
+    today = settable_clock.today()
     sent = 0
     for owner in owners:
         guides = list_owned_guides(owner.ownerships.all())
@@ -59,7 +59,9 @@ def record_answer(*, guide: OwnedGuide, is_correct: bool, note: str, local_answe
     last = ownership.guide.checks.first()
     is_repeat = GuideCheck.objects.waiting().filter(pk=last and last.pk, owner=guide.owner, **answer).exists()
     if not is_repeat:
-        ownership.guide.checks.create(owner=guide.owner, post=guide.owner.post, answered_on=dates.today(), **answer)
+        ownership.guide.checks.create(
+            owner=guide.owner, post=guide.owner.post, answered_on=settable_clock.today(), **answer
+        )
     ownership.is_asked = False
     ownership.save(update_fields=["is_asked"])
     _close_answered(guide.owner)
@@ -102,7 +104,7 @@ def settle_answer(
     if accept and (reason := describe_why_unacceptable(locked)):
         raise ActionError(reason, code="not_acceptable")
     locked.is_accepted = accept
-    locked.settled_on = dates.today()
+    locked.settled_on = settable_clock.today()
     locked.settled_by = by.pk
     locked.save()
     if accept and review_by:

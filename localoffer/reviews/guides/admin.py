@@ -21,7 +21,7 @@ from localoffer.reviews.guides.forms import LocalAnswersForm, build_text_field
 from localoffer.reviews.guides.questions import list_open_questions
 from localoffer.reviews.guides.selectors import OwnedGuide, get_editable_guides, list_owned_guides
 from localoffer.ui.views import BaseAdminView
-from search.lib import dates
+from signpost import settable_clock
 from signpost.dates import months_after
 from signpost.screens.action_view import ActionView, Crumb
 
@@ -208,7 +208,7 @@ class SettleForm(LocalAnswersForm):
 
     def _suggest_review_date(self, guide: GuidePage) -> None:
         """Keep a date that is still far off. A starter guide that has none gets its own when it is published."""
-        today = dates.today()
+        today = settable_clock.today()
         planned = guide.get_latest_revision_as_object().review_by
         is_far_off = planned is not None and planned > today + timedelta(days=LOOKAHEAD_DAYS)
         is_undated_draft = planned is None and not guide.live
@@ -216,7 +216,7 @@ class SettleForm(LocalAnswersForm):
 
     def clean_review_by(self) -> Any:
         review_by = self.cleaned_data["review_by"]
-        if review_by and review_by <= dates.today():
+        if review_by and review_by <= settable_clock.today():
             raise forms.ValidationError("Enter a date in the future.", code="not_future")
         return review_by
 

@@ -16,7 +16,7 @@ from wagtail.log_actions import log
 from localoffer.models import SchoolTerm
 from localoffer.schedules.admin.school_year_form import SchoolYearForm, suggest_year
 from localoffer.ui.views import BaseAdminView
-from search.lib import dates
+from signpost import settable_clock
 from signpost.dates import AcademicYear
 from signpost.screens.action_view import ActionView, Crumb
 from signpost.screens.viewsets import StaffModelViewSet
@@ -56,7 +56,7 @@ class SchoolYearView(BaseAdminView, TemplateView):
     @cached_property
     def year(self) -> AcademicYear:
         if "year" not in self.request.GET:
-            return suggest_year(dates.today())
+            return suggest_year(settable_clock.today())
         try:
             return AcademicYear.from_slug(self.request.GET["year"])
         except ValueError as error:

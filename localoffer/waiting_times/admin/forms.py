@@ -10,7 +10,7 @@ from localoffer.lib.values.waits import MAX_WEEKS
 from localoffer.models import GuidePage, Service
 from localoffer.models.services.availability import get_wait_changes, read_availability
 from localoffer.providers.form_fields import DayField
-from search.lib import dates
+from signpost import settable_clock
 from signpost.forms.staff import StaffFormMixin
 
 _NOT_WEEKS = "Enter a whole number of weeks, such as 26. A year is 52 weeks."
@@ -57,14 +57,14 @@ class WaitingTimeForm(StaffFormMixin, forms.Form):
 
     def clean_waiting_as_of(self) -> date | None:
         day: date | None = self.cleaned_data["waiting_as_of"]
-        if day and day > dates.today() and "waiting_as_of" in self.changed_data:
+        if day and day > settable_clock.today() and "waiting_as_of" in self.changed_data:
             raise forms.ValidationError("Enter today’s date or an earlier one.", code="in_future")
         return day
 
     def clean(self) -> dict[str, Any] | None:
         cleaned = super().clean()
         if not self.errors:
-            get_wait_changes(self.service, self.get_changes(), dates.today())
+            get_wait_changes(self.service, self.get_changes(), settable_clock.today())
         return cleaned
 
     def get_changes(self) -> dict[str, Any]:
@@ -75,7 +75,7 @@ class WaitingTimeForm(StaffFormMixin, forms.Form):
         if has_new_wait:
             changes["waiting_open"] = self._is_open()
         if self.cleaned_data["is_checked_today"] and not changes.get("waiting_as_of"):
-            changes["waiting_as_of"] = dates.today()
+            changes["waiting_as_of"] = settable_clock.today()
         return changes
 
     def _is_open(self) -> bool | None:

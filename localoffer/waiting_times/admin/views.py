@@ -20,7 +20,7 @@ from localoffer.waiting_times.admin.forms import WaitingTimeForm
 from localoffer.waiting_times.reminders import match_waits_to_check
 from localoffer.waiting_times.selectors import get_waiting_time_services
 from localoffer.waiting_times.suggestions import Suggestion, get_suggestions, link_services
-from search.lib import dates
+from signpost import settable_clock
 from signpost.screens.action_view import Crumb
 
 TITLE = "Update waiting times"
@@ -37,7 +37,7 @@ class WaitingTimesView(BaseAdminView, TemplateView):
 
     @cached_property
     def due_ids(self) -> set[object]:
-        return set(Service.objects.filter(match_waits_to_check(dates.today())).values_list("pk", flat=True))
+        return set(Service.objects.filter(match_waits_to_check(settable_clock.today())).values_list("pk", flat=True))
 
     @cached_property
     def forms(self) -> list[WaitingTimeForm]:

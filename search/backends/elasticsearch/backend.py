@@ -54,7 +54,6 @@ from search.backends.embedded.ordering import MENTION_TIER, PARTIAL_TIER, RERANK
 from search.backends.next_occurrence import OccurrenceFilter, occurrence_filter
 from search.documents import FACETS, SITE_KINDS, SearchDocument
 from search.exceptions import ClusterUnavailableError, DocumentsRejectedError
-from search.lib import dates
 from search.query import (
     BACKFILL_THRESHOLD,
     MAX_RELATED_DECISIONS,
@@ -66,6 +65,7 @@ from search.query import (
     SearchResult,  # fmt: skip
 )
 from search.semantic import embeddings
+from signpost import settable_clock
 
 MAX_FACET_CODES = 1000
 BATCH_SIZE = 500
@@ -479,10 +479,10 @@ _RELEVANCE_SORT = ["closed", "_score", "sort_title", "id"]
 def _next_occurrence_sort(window: OccurrenceFilter) -> dict[str, Any]:
     params = {
         "since": window.since.timestamp(),
-        "until": datetime.combine(window.last or date.max, datetime.max.time(), dates.LONDON).timestamp(),
+        "until": datetime.combine(window.last or date.max, datetime.max.time(), settable_clock.LONDON).timestamp(),
         "days": [day + 1 for day in sorted(window.weekdays)],
         "hours": window.hours,
-        "zone": str(dates.LONDON),
+        "zone": str(settable_clock.LONDON),
     }
     return {"_script": {"type": "number", "script": {"source": _NEXT_OCCURRENCE_SCRIPT, "params": params}}}
 

@@ -30,9 +30,10 @@ from elasticsearch_dsl import (
 from search.backends.embedded import hits, storage
 from search.backends.embedded.boosts import SCHEDULE_FACETS
 from search.documents import FACETS, HIDDEN_FACETS, TRANSLATION, SearchDocument
-from search.lib import analysis, dates
+from search.lib import analysis
 from search.ranking import weights
 from search.semantic import embeddings
+from signpost import settable_clock
 
 # Increment this when the fields below change. Tokenisation is versioned separately.
 SCHEMA = 15
@@ -155,4 +156,4 @@ def decode_embeddings(letters: Iterable[str]) -> embeddings.QuantizedVectors:
 
 
 def _local_day(moment: str) -> int:
-    return datetime.fromisoformat(moment).astimezone(dates.LONDON).toordinal()
+    return datetime.fromisoformat(moment).astimezone(settable_clock.LONDON).toordinal()

@@ -41,7 +41,7 @@ from search.documents import (
     half_hours,
     slots,
 )
-from search.lib import analysis, dates
+from search.lib import analysis
 from search.query import (
     BACKFILL_THRESHOLD,
     AccessNeed,
@@ -55,6 +55,7 @@ from search.query import (
 )
 from search.ranking import FRESH_DAYS, OVERDUE_DAYS, SOON_DAYS, weights
 from search.semantic import embeddings
+from signpost import settable_clock
 from signpost.geo import EARTH_RADIUS_MILES
 
 TEXT = "text"
@@ -550,7 +551,7 @@ def semantic_query(among: Query, meant: embeddings.Vector) -> Query:
 
 def _static_boosts() -> list[dict[str, Any]]:
     """Return the query-independent multipliers, from `data/ranking.csv`."""
-    today = dates.today()
+    today = settable_clock.today()
     day = today.toordinal()
     return [
         _times(weights().soon, _starting_within([(today, today + timedelta(days=SOON_DAYS))])),

@@ -32,7 +32,6 @@ from search.backends.embedded.ordering import (
 )
 from search.backends.next_occurrence import occurrence_filter
 from search.documents import ENDING, PERIOD, SITE_KINDS, SearchDocument
-from search.lib import dates
 from search.query import (
     MAX_RELATED_DECISIONS,
     PAGE_SIZE,
@@ -44,6 +43,7 @@ from search.query import (
     SearchRequest,
     SearchResult,
 )
+from signpost import settable_clock
 
 MAX_CACHED_CARDS = 1000
 _END_OF_TIME = 2**62
@@ -188,7 +188,7 @@ class EmbeddedEngine:
             if not ending.any():
                 return frozenset()
             # The index is renewed daily, so a session may have ended since.
-            has_time_left = columns.on_during([(int(dates.now().timestamp()), _END_OF_TIME)])
+            has_time_left = columns.on_during([(int(settable_clock.now().timestamp()), _END_OF_TIME)])
             return _read_ids(db, rows_of(ending & ~has_time_left))
 
     @_recover_from_corruption

@@ -19,10 +19,10 @@ from search.backends.duplicates import DuplicateIndex
 from search.backends.embedded.postings import Postings
 from search.backends.next_occurrence import OccurrenceFilter, Window
 from search.documents import FACETS, Point
-from search.lib import dates
 from search.query import FacetCount, oldest_at
 from search.ranking import FRESH_DAYS, OVERDUE_DAYS, SOON_DAYS, weights
 from search.semantic import embeddings
+from signpost import settable_clock
 from signpost.geo import EARTH_RADIUS_MILES
 
 Bits = NDArray[np.uint64]
@@ -342,7 +342,7 @@ def _in_columns(numbers: array, width: int) -> NDArray:
 
 @lru_cache(maxsize=16_384)  # Most sessions start on the hour or half hour.
 def _day_hour_and_moment(text: str) -> tuple[int, int, int]:
-    moment = datetime.fromisoformat(text).astimezone(dates.LONDON)
+    moment = datetime.fromisoformat(text).astimezone(settable_clock.LONDON)
     return moment.toordinal(), moment.hour, int(moment.timestamp())
 
 

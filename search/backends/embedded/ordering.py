@@ -12,7 +12,6 @@ from search.backends.embedded.boosts import (
 from search.backends.embedded.columns import Columns, rows_of, unpacked
 from search.backends.embedded.evaluation import Evaluation, Matches
 from search.backends.next_occurrence import occurrence_filter
-from search.lib import dates
 from search.query import (
     BACKFILL_THRESHOLD,
     PAGE_SIZE,
@@ -21,6 +20,7 @@ from search.query import (
 )
 from search.ranking import weights
 from search.semantic import embeddings
+from signpost import settable_clock
 
 # Score multiplier for a partial match that has only some of the words.
 SOME_WORDS_PENALTY = 0.8
@@ -158,7 +158,7 @@ def _score(
 ) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
     """Return each row's score before distance decay, and the product of its boosts and penalties."""
     matcher = matches.matcher
-    static_boost = columns.standing(dates.today())[rows]
+    static_boost = columns.standing(settable_clock.today())[rows]
     score = matcher.scores(rows)
     multiplier = static_boost
     if matches.fits:

@@ -25,8 +25,9 @@ from typing import Any
 from search.backends import duplicates
 from search.backends.embedded import postings
 from search.documents import TRANSLATION, DocumentSession, SearchDocument
-from search.lib import analysis, dates
+from search.lib import analysis
 from search.semantic import embeddings
+from signpost import settable_clock
 
 # Increment this when the tables or tokenisation change. An older file is emptied and must be rebuilt.
 SCHEMA = 26
@@ -380,18 +381,18 @@ def _moments(occurrences: Iterable[datetime]) -> list[str]:
 
 def _minutes(start: datetime, end: datetime | None) -> int:
     """Return an occurrence's duration, cut off at midnight: a Friday overnight stay does not count for Saturday."""
-    start = _aware(start).astimezone(dates.LONDON)
+    start = _aware(start).astimezone(settable_clock.LONDON)
     over = min(_aware(end) if end else start + DEFAULT_DURATION, _midnight_after(start.date()))
     return max(1, int(over.timestamp() - start.timestamp()) // 60)
 
 
 @lru_cache(maxsize=1024)
 def _midnight_after(day: date) -> datetime:
-    return datetime.combine(day + timedelta(days=1), datetime.min.time(), dates.LONDON)
+    return datetime.combine(day + timedelta(days=1), datetime.min.time(), settable_clock.LONDON)
 
 
 def _aware(moment: datetime) -> datetime:
-    return moment if moment.tzinfo else moment.replace(tzinfo=dates.LONDON)
+    return moment if moment.tzinfo else moment.replace(tzinfo=settable_clock.LONDON)
 
 
 def _has_schema(db: sqlite3.Connection) -> bool:

@@ -7,8 +7,8 @@ from django.contrib.auth import get_user_model
 from django.core.management.base import CommandError, CommandParser
 
 from search.crisis import checks as crisis_checks
-from search.lib import dates
 from search.models import CrisisContact
+from signpost import settable_clock
 from signpost.cli.base import QuickStartCommand
 
 
@@ -21,7 +21,7 @@ class Command(QuickStartCommand):
         )
 
     def handle(self, *args: Any, confirmed_by: str | None, **options: Any) -> None:
-        today = dates.today()
+        today = settable_clock.today()
         if confirmed_by:
             user = get_user_model().objects.filter(email__iexact=confirmed_by).first()
             if user is None:

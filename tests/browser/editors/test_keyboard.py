@@ -6,7 +6,7 @@ from collections.abc import Callable
 from playwright.sync_api import Locator, Page, expect
 
 from localoffer.models import Service
-from search.lib import dates
+from signpost import settable_clock
 from tests.browser.support.keyboard import open_by_tab, tab_to, type_by_tab
 
 
@@ -46,7 +46,7 @@ def test_edit_and_confirm_listing_by_keyboard(editor: Page) -> None:
 
     expect(editor.get_by_text(f"Details confirmed for “{name}”.")).to_be_visible()
     listing = Service.objects.get(name=name)
-    assert (listing.alert, listing.checked_on) == ("We meet in the library now.", dates.today())
+    assert (listing.alert, listing.checked_on) == ("We meet in the library now.", settable_clock.today())
     assert listing.checked_role == "Local Offer officer"
 
 

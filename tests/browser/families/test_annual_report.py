@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 from playwright.sync_api import Page, expect
 
-from search.lib import dates
+from signpost import settable_clock
 from signpost.dates import AcademicYear
 from tests.browser.support import checks
 from tests.browser.support.navigation import follow
@@ -12,7 +12,7 @@ from tests.browser.support.screenshots import take_screenshot
 
 
 def test_publish_and_read_annual_report(live_demonstration: str, open_page: Callable[..., Page], editor: Page) -> None:
-    last = AcademicYear.containing(dates.today()).before  # already published in the demo
+    last = AcademicYear.containing(settable_clock.today()).before  # already published in the demo
     year = last.before
 
     # The editor

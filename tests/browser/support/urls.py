@@ -1,7 +1,7 @@
 """Demo URLs for every public template. Add one for each new template; the accessibility tests visit them all."""
 
-from search.lib.dates import today
 from signpost.dates import AcademicYear
+from signpost.settable_clock import today
 
 LAST_YEAR = AcademicYear.containing(today()).before
 

@@ -32,8 +32,8 @@ from localoffer.listings.pictures import choose_picture
 from localoffer.listings.questionnaire import SCHOOL_QUESTIONS
 from localoffer.models import Booking, Schedule, Service
 from localoffer.places_to_go.selectors import get_places
-from search.lib.dates import today
 from signpost.dates import AcademicYear
+from signpost.settable_clock import today
 from tests.governance.support import officers
 from tests.governance.support.todo import get_tasks
 

@@ -24,9 +24,9 @@ from localoffer.listings.actions.suspend import suspend
 from localoffer.listings.related import get_similar_listings
 from localoffer.models import GuidePage, Service
 from search.indexing import outbox
-from search.lib import dates
 from search.lib.request_cache import cache_per_request, request_cache_scope
 from search.models import CountedForm
+from signpost import settable_clock
 from signpost.caching.dependencies import depend_on_result
 from tests.localoffer.support.content import add_saturday_club
 from tests.localoffer.support.feeds import a_service
@@ -270,8 +270,8 @@ def test_page_lasts_until_the_hour_ends(client, db, clock):
 
 @pytest.mark.parametrize("url", ["/", WHATS_ON, "/local-offer/services/morning-swim/"])
 def test_page_expires_when_a_session_ends(client, db, clock, monkeypatch, url):
-    clock.moment = dates.now().replace(hour=10, minute=5, second=0)
-    monkeypatch.setattr(dates, "now", clock.now)
+    clock.moment = settable_clock.now().replace(hour=10, minute=5, second=0)
+    monkeypatch.setattr(settable_clock, "now", clock.now)
     session = {"freq": "WEEKLY", "byday": f"{clock.moment:%a}"[:2].upper(), "opens_at": "09:00", "closes_at": "10:30"}
     import_services([a_service("Morning swim", schedules=[session], send={"kind": "activity"})], source="feed")
     before = store(client, url).text

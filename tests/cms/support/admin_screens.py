@@ -13,7 +13,7 @@ from governance.models import Measure, Milestone, Person, PlanAction, Priority
 from governance.ui.base_forms import BaseActionForm
 from governance.ui.buttons.registry import ACTIONS, MODELS
 from localoffer.models import Location, Service
-from search.lib import dates
+from signpost import settable_clock
 from signpost.dates import AcademicYear
 from signpost.screens.action_view import ActionView
 from tests.cms.support.admin_urls import list_patterns
@@ -25,7 +25,7 @@ _ITEM_MODELS = {"priority": Priority, "action": PlanAction, "milestone": Milesto
 _ITEM_TYPES = {"item_type": tuple(_ITEM_MODELS)}
 # Values for the URL arguments that choose between screens.
 WORDS = {
-    "annual_reports:year": {"year": (AcademicYear.containing(dates.today()).slug,)},
+    "annual_reports:year": {"year": (AcademicYear.containing(settable_clock.today()).slug,)},
     "governance_admin:end": {"kind": ("terms", "appointment", "membership")},
     "plan_admin:edit-item": _ITEM_TYPES,
     "plan_admin:correct-item": _ITEM_TYPES,

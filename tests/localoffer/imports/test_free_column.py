@@ -4,7 +4,7 @@ import pytest
 
 from localoffer.listings.cards import format_cost
 from localoffer.listings.facets import get_cost_codes
-from search.lib import dates
+from signpost import settable_clock
 from tests.localoffer.imports.support import get_listing, import_csv
 from tests.localoffer.support.prices import price_of
 
@@ -50,5 +50,5 @@ def test_one_free_session_does_not_make_a_listing_free():
     import_csv("Name,When,Free\nTeasel,Monday 4-5pm,Yes\nTeasel,Friday 4-5pm,No\n")
 
     teasel = get_listing("Teasel")
-    assert format_cost(teasel, dates.today()) == "Free or Charges apply"
-    assert "free" not in get_cost_codes(teasel, dates.today())
+    assert format_cost(teasel, settable_clock.today()) == "Free or Charges apply"
+    assert "free" not in get_cost_codes(teasel, settable_clock.today())

@@ -11,8 +11,8 @@ from localoffer.imports.formats.unsure import unsure_session
 from localoffer.listings.cards import format_times
 from localoffer.listings.facets import get_schedules
 from localoffer.models import CheckedBy, Confirmation, Schedule, Service, Way
-from search.lib.dates import today
 from search.models import LoadedTable
+from signpost.settable_clock import today
 from tests.accounts import signed_in
 from tests.localoffer.imports.support import import_csv
 from tests.localoffer.support.editors import form_of

@@ -18,8 +18,8 @@ from localoffer.privacy.masking import masked
 from localoffer.schedules.occurrences import HORIZON
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.schedules.slots import load_slots
-from search.lib import dates
 from search.models import KnownPlace
+from signpost import settable_clock
 from tests.databases import ROOT
 from tests.localoffer.support.editors import form_of
 from tests.localoffer.support.feeds import a_service, run
@@ -118,7 +118,7 @@ def test_the_headline_is_what_gets_published(name, tmp_path):
 
     apply(plan=plan, by=None)
 
-    today = dates.today()
+    today = settable_clock.today()
     public = Service.objects.published().not_over(today)
     shown = [masked(service) for service in public.with_parts()]
     dated = {slot.service_id for slot in load_slots(public, today, today + timedelta(HORIZON), school_calendar())}
@@ -130,7 +130,7 @@ def test_the_headline_is_what_gets_published(name, tmp_path):
         "dates": len(dated),
         "contact": sum(map(is_reachable, shown)),
     }
-    whats_on = find_slots(today, today + timedelta(HORIZON), now=dates.now(), calendar=school_calendar())
+    whats_on = find_slots(today, today + timedelta(HORIZON), now=settable_clock.now(), calendar=school_calendar())
     assert headline.in_whats_on == len({slot.service_id for slot in whats_on}) > 0
     assert headline.hidden_contacts == Contact.objects.filter(is_personal=True, agreed_on=None).count()
     again = populate_plan(create_plan(source=source, place=plan.place, accepts_suggestions=True))

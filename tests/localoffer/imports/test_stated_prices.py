@@ -27,8 +27,8 @@ from localoffer.providers.editable_fields.session_details import clean_details
 from localoffer.providers.editable_fields.values import save_values
 from localoffer.providers.forms.change import get_page_fields
 from localoffer.schedules.details import SessionDetails
-from search.lib import dates
 from search.models import LoadedTable
+from signpost import settable_clock
 from tests.localoffer.support.editors import form_of
 from tests.localoffer.support.prices import edit_price, price_of
 
@@ -97,7 +97,10 @@ def test_the_api_gives_the_text_that_was_imported(text):
 def test_cards_and_filters_use_it(text, card, codes):
     service = load(text)
 
-    assert (format_cost(service, dates.today()), get_cost_codes(service, dates.today())) == (card, codes)
+    assert (format_cost(service, settable_clock.today()), get_cost_codes(service, settable_clock.today())) == (
+        card,
+        codes,
+    )
 
 
 def test_the_page_shows_all_its_words(client):
@@ -132,7 +135,7 @@ def read_everywhere(client):
     service = listing()
     page = BeautifulSoup(client.get(service.get_absolute_url()).text, "html.parser")
     lines = {" ".join(line.text.split()) for line in page.select(".listing__lines li")}
-    return {*lines, format_cost(service, dates.today()), published()[0], price_of(service)}
+    return {*lines, format_cost(service, settable_clock.today()), published()[0], price_of(service)}
 
 
 @pytest.mark.parametrize("change", [change_as_editor, change_as_provider])
@@ -173,9 +176,9 @@ def test_a_sessions_words_cannot_hide_its_new_amount():
 
 
 def test_a_card_gives_the_future_price_that_the_page_gives():
-    CostOption.objects.create(service=load(""), amount=4, valid_from=dates.today() + timedelta(days=30))
+    CostOption.objects.create(service=load(""), amount=4, valid_from=settable_clock.today() + timedelta(days=30))
 
-    assert format_cost(listing(), dates.today()) == "£4"
+    assert format_cost(listing(), settable_clock.today()) == "£4"
 
 
 def test_a_provider_is_shown_it_as_a_price():
@@ -238,7 +241,7 @@ def test_help_with_costs_stays_a_note():
     [("£3", "", ()), ("£3 a session", "", ()), ("£3", "Siblings", ("£3",)), ("£3 for kit", "", ("£3 for kit",))],
 )
 def test_a_bare_price_in_the_note_gives_way_to_a_listed_price(note, option, shown):
-    prices = present_prices([CostOption(amount=4, option=option)], dates.today())
+    prices = present_prices([CostOption(amount=4, option=option)], settable_clock.today())
 
     assert present_cost_note(note, prices) == shown
 

@@ -14,7 +14,7 @@ from localoffer.models import AccessFact, Confirmation, Contact, CostOption, Loc
 from localoffer.privacy.masking import ADDRESS_MASK, CONTACT_MASK, get_text_masker
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.whats_on.selectors import get_week_highlights
-from search.lib.dates import LONDON
+from signpost.settable_clock import LONDON
 from tests.localoffer.support.council import TODAY, access_term, at, key
 from tests.localoffer.support.feeds import a_service
 

@@ -10,7 +10,7 @@ from jsonschema import Draft202012Validator, FormatChecker
 
 from localoffer.imports.actions.run import import_services
 from localoffer.models import Contact, Service
-from search.lib.dates import today
+from signpost.settable_clock import today
 from tests.conftest import fresh_copy
 from tests.localoffer.support.oruk_feed import FEED, get, get_all_items, nested, pages, schema_errors
 

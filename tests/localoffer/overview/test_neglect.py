@@ -6,7 +6,7 @@ import pytest
 
 from cms.models import User
 from localoffer.models import GuideIndexPage, GuidePage, Service, Status
-from search.lib import dates
+from signpost import settable_clock
 from signpost.home.tasks import Group, get_tasks
 
 pytestmark = pytest.mark.django_db
@@ -23,20 +23,20 @@ def get_task(title):
 @pytest.mark.parametrize(("unchecked", "total", "is_neglected"), SHARES)
 def test_unchecked_listings(unchecked, total, is_neglected):
     for number in range(total):
-        checked_on = None if number < unchecked else dates.today()
+        checked_on = None if number < unchecked else settable_clock.today()
         Service.objects.create(name=f"Club {number}", status=Status.ACTIVE, checked_on=checked_on)
 
     assert get_task("Confirm unchecked listings").group == (Group.LATE if is_neglected else Group.HOUSEKEEPING)
 
 
 def test_one_overdue_listing_is_late():
-    Service.objects.create(name="Club", status=Status.ACTIVE, checked_on=dates.today() - timedelta(days=999))
+    Service.objects.create(name="Club", status=Status.ACTIVE, checked_on=settable_clock.today() - timedelta(days=999))
 
     assert get_task("Recheck older listings").group == Group.LATE
 
 
 def test_one_overdue_guide_is_late():
-    guide = GuidePage(title="Guide", summary="A", body="B", review_by=dates.today() - timedelta(days=1))
+    guide = GuidePage(title="Guide", summary="A", body="B", review_by=settable_clock.today() - timedelta(days=1))
     GuideIndexPage.objects.get().add_child(instance=guide)
 
     assert get_task("Review older guides").group == Group.LATE

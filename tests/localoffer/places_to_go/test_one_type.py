@@ -22,7 +22,7 @@ from localoffer.listings.sessions import find_slots
 from localoffer.models import Kind, Location, Schedule, Service
 from localoffer.schedules.opening_hours import select_sessions
 from localoffer.schedules.school_calendar import school_calendar
-from search.lib import dates
+from signpost import settable_clock
 from tests.localoffer.support.council import page, text
 from tests.localoffer.support.editors import form_of
 
@@ -50,9 +50,9 @@ def import_sheet(lines):
 
 
 def get_start_hours():
-    today = dates.today()
+    today = settable_clock.today()
     last = today + timedelta(days=14)
-    slots = find_slots(today, last, now=dates.now(), calendar=school_calendar(), with_places=False)
+    slots = find_slots(today, last, now=settable_clock.now(), calendar=school_calendar(), with_places=False)
     return {slot.starts.hour for slot in slots}
 
 

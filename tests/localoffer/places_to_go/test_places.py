@@ -14,8 +14,8 @@ from localoffer.imports.actions.run import import_services
 from localoffer.models import GuideIndexPage, Location, Schedule, Service, ServiceAtLocation, Status
 from localoffer.places_to_go.hours import check_days
 from localoffer.schedules.school_calendar import school_calendar
-from search.lib.dates import LONDON
 from search.models import Postcode
+from signpost.settable_clock import LONDON
 from tests.localoffer.support.council import at, page, text, topics
 from tests.localoffer.support.editors import form_of
 from tests.localoffer.support.feeds import a_service, run

@@ -28,8 +28,8 @@ from localoffer.providers.actions import claims
 from localoffer.reviews.actions.request import get_due_recipients, open_request
 from localoffer.reviews.tokens import make_token, new_link
 from search.documents import Point
-from search.lib import dates
 from search.models import Note
+from signpost import settable_clock
 from signpost.geo import miles_between
 from tests import answers
 from tests.errors import raises_code
@@ -103,7 +103,7 @@ def create_harbour() -> None:
     service = Service.objects.get(name=NAME)
     Comment.objects.create(
         service=service, about_name=NAME, words="x", public_words="Kind people at Quokka Road, CV6 3QQ.", response="Thank you.", action="We took 17 Quokka Road out.",
-        state=CommentState.ANSWERED, answered_on=dates.today(), received_on=dates.today(), due_on=dates.today(),
+        state=CommentState.ANSWERED, answered_on=settable_clock.today(), received_on=settable_clock.today(), due_on=settable_clock.today(),
     )  # fmt: skip
     search.indexing.actions.rebuild()
 
@@ -124,11 +124,15 @@ def public_urls(service: Service) -> Iterator[str]:
     """Yield every public URL, with queries that might reveal the address."""
     Service.objects.filter(pk=service.pk).update(email="asked@example.org")  # a confirmation link needs a recipient
     party = next(
-        item for item in get_due_recipients(load_rules(), dates.today()) if item.organization == service.organization
+        item
+        for item in get_due_recipients(load_rules(), settable_clock.today())
+        if item.organization == service.organization
     )
     values = {
         "slug": service.slug,
-        "token": make_token(new_link(open_request(party=party, today=dates.today()), today=dates.today())),
+        "token": make_token(
+            new_link(open_request(party=party, today=settable_clock.today()), today=settable_clock.today())
+        ),
         "pk": Comment.objects.get().pk,
     }
     place = service.places.get()
@@ -505,7 +509,9 @@ def test_mask_text_is_shown_until_address_is_public(client: Client, harbour: Ser
 
 def test_contact_is_published_with_consent(client: Client, harbour: Service) -> None:
     assert "contacts" not in get(client, f"/services/{harbour.pk}")
-    Contact.objects.filter(name="Sam Numbat").update(agreed_on=dates.today(), agreed_with="Sam, on the phone to Jo")
+    Contact.objects.filter(name="Sam Numbat").update(
+        agreed_on=settable_clock.today(), agreed_with="Sam, on the phone to Jo"
+    )
     shown = get(client, f"/services/{harbour.pk}")
     assert shown["contacts"][0]["email"] == "sam.private@example.org"
     assert "Jo" not in str(shown["contacts"])

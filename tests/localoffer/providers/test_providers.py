@@ -51,8 +51,8 @@ from localoffer.providers.actions.changes import RowDecision
 from localoffer.providers.actions.trust import is_trusted
 from localoffer.reviews.actions.confirm import Confirmer, confirm
 from localoffer.schedules.occurrences import SchoolCalendar
-from search.lib import dates as date_utils
 from search.models import KnownPlace
+from signpost import settable_clock as date_utils
 from tests.accounts import signed_in as role
 from tests.errors import raises_code
 from tests.localoffer.listings.support import fetch_text, get_public_urls

@@ -7,7 +7,7 @@ from localoffer.listings.cards import format_cost
 from localoffer.models import CostOption, Patch, Schedule, Service
 from localoffer.oruk.serializers import get_fees, serialize_schedule
 from localoffer.schedules.details import get_details
-from search.lib import dates
+from signpost import settable_clock
 from tests.localoffer.providers.support import answer, review_changes, url_for
 from tests.localoffer.support.prices import import_club
 
@@ -40,7 +40,7 @@ def test_an_import_stores_each_amount_once(council):
 
     assert [(row.price, row.price_description) for row in club.schedules.all()] == [(3, "a session"), (4, "a session")]
     assert not club.cost_options.all()
-    assert format_cost(club, dates.today()) == get_fees(club) == "£3 a session or £4 a session"
+    assert format_cost(club, settable_clock.today()) == get_fees(club) == "£3 a session or £4 a session"
 
 
 def test_an_import_keeps_a_price_that_no_session_has(council):
@@ -55,7 +55,7 @@ def test_the_price_page_changes_a_sessions_price_and_nothing_else(change_costs, 
     saturday.refresh_from_db()
     assert (saturday.maximum_age, saturday.is_online) == (8, True)
     assert "Cost: £5 a session" in serialize_schedule(saturday)["description"]
-    assert format_cost(reload(swimming), dates.today()) == "£4 a session or £5 a session"
+    assert format_cost(reload(swimming), settable_clock.today()) == "£4 a session or £5 a session"
     page = client.get(swimming.get_absolute_url()).text
     assert "£4 a session or £5 a session" in page
     assert "£3 a session" not in page
@@ -68,7 +68,7 @@ def test_deleting_a_sessions_amount_gives_it_the_listings_price(change_costs, sa
 
     saturday.refresh_from_db()
     assert get_details(saturday).cost == ""
-    assert format_cost(reload(swimming), dates.today()) == "£4 a session or £6"
+    assert format_cost(reload(swimming), settable_clock.today()) == "£4 a session or £6"
 
 
 @pytest.mark.parametrize("note", ["Cost: £3 a session\nBring a towel", "Free. Bring a towel"])

@@ -10,11 +10,11 @@ from cms.models import SiteSettings
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.search.presenters import build_results
 from search.bootstrap import set_up_synonyms
-from search.lib import dates
 from search.pipeline.explanations import unmatched_filters
 from search.pipeline.parameters import read_parameters
 from search.pipeline.run import execute_search
 from search.query import Hit
+from signpost import settable_clock
 from tests.localoffer.search.support import HOME_LATITUDE, a_minibus, add_listings, search_json, venue
 from tests.localoffer.support.council import page, text, titles
 from tests.localoffer.support.feeds import a_service
@@ -140,7 +140,9 @@ def test_a_suggestion_above_a_result_is_counted_only_with_a_filter(selected, cou
     first, second = answer.result.hits[:2]
     mixed = replace(answer.result, total=1, hits=(first._replace(only_fills=True), second))
 
-    results = build_results(asked, replace(answer, result=mixed), today=dates.today(), calendar=SchoolCalendar())
+    results = build_results(
+        asked, replace(answer, result=mixed), today=settable_clock.today(), calendar=SchoolCalendar()
+    )
 
     assert results.count_text == count
 

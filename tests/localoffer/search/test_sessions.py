@@ -11,9 +11,9 @@ from localoffer.listings.sessions import find_slots
 from localoffer.models import Schedule, Service
 from localoffer.schedules.school_calendar import school_calendar
 from search.documents import DAY_PARTS
-from search.lib import dates
 from search.pipeline.run import execute_search
 from search.query import Preference, SearchRequest
+from signpost import settable_clock
 from tests.localoffer.support.council import TODAY, page, text
 from tests.properties import examples
 
@@ -51,7 +51,12 @@ def add_club(*sessions, **fields):
 def is_in_whats_on(club, age, filters):
     narrowed = SessionFilters(ages=() if age is None else (age,), filters=filters)
     slots = find_slots(
-        TODAY, TODAY + timedelta(14), now=dates.now(), calendar=school_calendar(), with_places=False, narrowed=narrowed
+        TODAY,
+        TODAY + timedelta(14),
+        now=settable_clock.now(),
+        calendar=school_calendar(),
+        with_places=False,
+        narrowed=narrowed,
     )
     if "day" in filters:
         slots = [slot for slot in slots if slot.day_code in filters["day"]]

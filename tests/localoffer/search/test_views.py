@@ -13,7 +13,7 @@ from localoffer.imports.actions.run import import_services
 from localoffer.models import Schedule, Service
 from search.backends import engine
 from search.documents import DocumentPlace, Point, SearchDocument
-from search.lib import dates
+from signpost import settable_clock
 from tests.localoffer.support.council import SEARCH, at, key, needs, page, text, titles
 from tests.localoffer.support.feeds import a_service
 
@@ -211,8 +211,8 @@ def test_finished_or_wrong_time_sessions_are_not_counted(client, monkeypatch, qu
     ]
     import_services(classes, source="yoga")
     search.indexing.actions.rebuild()
-    noon = dates.now().replace(hour=12)
-    monkeypatch.setattr(dates, "now", lambda: noon)
+    noon = settable_clock.now().replace(hour=12)
+    monkeypatch.setattr(settable_clock, "now", lambda: noon)
 
     data = client.get(JSON, {"q": query}).json()
 
@@ -239,8 +239,8 @@ def test_session_under_way_shows_its_times(client, monkeypatch):
         [a_service("Yoga", send={"kind": "activity"}, schedules=[{"id": key("tuesdays")} | times])], source="yoga"
     )
     search.indexing.actions.rebuild()
-    noon = dates.now().replace(hour=12)
-    monkeypatch.setattr(dates, "now", lambda: noon)
+    noon = settable_clock.now().replace(hour=12)
+    monkeypatch.setattr(settable_clock, "now", lambda: noon)
 
     card = text(page(client, q="yoga today").select_one(".card"))
 

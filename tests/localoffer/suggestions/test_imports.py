@@ -18,7 +18,7 @@ from localoffer.imports.actions.undo import undo
 from localoffer.imports.formats.unsure import unsure_session
 from localoffer.imports.term_mapping import Terms
 from localoffer.models import Choice, ImportPlan, Rhythm, Service, Source
-from search.lib import dates
+from signpost import settable_clock
 
 pytestmark = pytest.mark.usefixtures("council")
 MESSY = Path(__file__).parents[1] / "data" / "messy_directory"
@@ -123,7 +123,7 @@ def test_a_scheduled_import_follows_the_last_one(monkeypatch: pytest.MonkeyPatch
     feed = [_row(), _row(id="2", name="Chess club")]
     monkeypatch.setattr("localoffer.imports.actions.plan.rows", lambda *args, **kwargs: feed)
 
-    [plan] = plan_scheduled_imports(today=dates.today())
+    [plan] = plan_scheduled_imports(today=settable_clock.today())
     apply(plan=plan, by=None)
 
     assert plan.changed == 0

@@ -7,7 +7,7 @@ import pytest
 from localoffer.imports.actions.run import import_services
 from localoffer.models import AccessFact, Answer, Booking, CostOption, Location, Phone, Schedule, Service
 from localoffer.whats_on.rows import PAGE_SIZE
-from search.lib import dates
+from signpost import settable_clock
 from tests.localoffer.support.council import TODAY, access_term, club, page, text
 
 pytestmark = pytest.mark.usefixtures("council")
@@ -74,7 +74,9 @@ def test_a_place_is_named_today_only_until_it_closes(client, monkeypatch):
     add_places(("Farm", EVERY_DAY))
 
     for hour, is_named in ((12, True), (16, True), (17, False)):
-        monkeypatch.setattr(dates, "now", lambda hour=hour: datetime.combine(TODAY, time(hour), dates.LONDON))
+        monkeypatch.setattr(
+            settable_clock, "now", lambda hour=hour: datetime.combine(TODAY, time(hour), settable_clock.LONDON)
+        )
 
         assert bool(page(client, WHATS_ON, when="today").select(".also-open")) == is_named
 

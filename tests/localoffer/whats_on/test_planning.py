@@ -15,7 +15,7 @@ from localoffer.schedules.session_keys import SessionKey
 from localoffer.schedules.session_notes import is_online_only, read_details
 from localoffer.shortlist.cookie import COOKIE, MyList
 from localoffer.whats_on.filters import parse_selection
-from search.lib.dates import LONDON
+from signpost.settable_clock import LONDON
 from tests.localoffer.support.council import TODAY, at, key, page, session_rows, text, topics
 from tests.localoffer.support.feeds import a_service, run
 

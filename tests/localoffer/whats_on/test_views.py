@@ -19,10 +19,10 @@ from localoffer.search.carried import MAX_DAYS
 from localoffer.whats_on.filters import parse_selection
 from localoffer.whats_on.rows import MAX_PAGE_ROWS, PAGE_SIZE
 from localoffer.whats_on.selectors import get_week_highlights
-from search.lib.dates import LONDON
 from search.pipeline.parameters import SearchParameters
 from search.query import SearchRequest
 from signpost.caching.table_versions import ignore_other_writers
+from signpost.settable_clock import LONDON
 from tests.localoffer.support.council import access_term, at, club, key, page, session_rows, text
 from tests.localoffer.support.feeds import a_service
 
@@ -186,7 +186,7 @@ def test_pagination(client: Client) -> None:
 
 def test_a_weekend_that_is_over_offers_the_next_one(client: Client) -> None:
     sunday_afternoon = on(29, hour=14)
-    with patch.multiple("search.lib.dates", now=lambda: sunday_afternoon, today=sunday_afternoon.date):
+    with patch.multiple("signpost.settable_clock", now=lambda: sunday_afternoon, today=sunday_afternoon.date):
         soup = page(client, WHATS_ON, when="weekend")
 
     assert "for the rest of today" in text(soup.main)
@@ -265,7 +265,7 @@ def test_cancellation_updates_the_calendar_event(client: Client, address: str) -
     before = calendar_of(client, address).vevent_list[0]
     Schedule.objects.update(except_dates=["2026-11-28"])
 
-    with patch("search.lib.dates.now", return_value=on(24, hour=13)):
+    with patch("signpost.settable_clock.now", return_value=on(24, hour=13)):
         after = calendar_of(client, address).vevent_list[0]
 
     assert (before.status.value, after.status.value) == ("CONFIRMED", "CANCELLED")
@@ -466,7 +466,7 @@ def test_tomorrow_is_offered_late_in_the_day_or_when_today_is_empty(client: Clie
     assert not page(client, WHATS_ON).find("a", string="Tomorrow")
     assert page(client, WHATS_ON, when="today").find("a", string="Tomorrow: 1")
 
-    with patch("search.lib.dates.now", return_value=on(24, hour=16)):
+    with patch("signpost.settable_clock.now", return_value=on(24, hour=16)):
         link = page(client, WHATS_ON).find("a", string="Tomorrow")
 
     assert sessions(page(client, link["href"])) == ["Chess"]

@@ -10,7 +10,7 @@ from localoffer.listings.sessions import find_slots
 from localoffer.models import Kind, Location, Schedule, SchoolTerm, Season, Service, ServiceAtLocation, Status
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.whats_on.visibility import Visibility, get_visibility
-from search.lib import dates
+from signpost import settable_clock
 
 pytestmark = pytest.mark.django_db
 HOLIDAYS = {"season": Season.SCHOOL_HOLIDAYS}
@@ -25,9 +25,14 @@ def add_club(listing, session):
 
 
 def assert_visibility(club, expected):
-    today = dates.today()
+    today = settable_clock.today()
     find = partial(
-        find_slots, today, today + timedelta(days=366), now=dates.now(), calendar=school_calendar(), with_places=False
+        find_slots,
+        today,
+        today + timedelta(days=366),
+        now=settable_clock.now(),
+        calendar=school_calendar(),
+        with_places=False,
     )
     assert get_visibility(club) == expected
     assert bool(find()) == (expected == Visibility.SHOWN)
@@ -56,7 +61,7 @@ def assert_visibility(club, expected):
 def test_type_dates_and_status(listing, session, expected):
     SchoolTerm.objects.all().delete()
     for weeks in (0, 8):
-        start = dates.today() + timedelta(weeks=weeks)
+        start = settable_clock.today() + timedelta(weeks=weeks)
         SchoolTerm.objects.create(name="Term", starts_on=start, ends_on=start + timedelta(weeks=6))
 
     assert_visibility(add_club(listing, session), expected)

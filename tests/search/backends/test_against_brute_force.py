@@ -9,9 +9,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from search.documents import DocumentPlace, Point, SearchDocument
-from search.lib import dates
 from search.query import PAGE_SIZE, SORTS, Near, SearchRequest, SearchResult
 from search.ranking import weights
+from signpost import settable_clock
 from tests.search.support import brute_force
 
 WORDS = ["swimming", "Swim", "club", "café", "Down's", "the", "sensory-play", "autism", "𞤀𞤣", "ﬁsh", "C++", '"quote']
@@ -26,7 +26,7 @@ ages = st.none() | st.integers(0, 25).map(float)
 
 def _in_days(days: int) -> datetime:
     """Return noon, which is the same date in UTC and London."""
-    return datetime.combine(dates.today(), time(12), dates.LONDON) + timedelta(days=days)
+    return datetime.combine(settable_clock.today(), time(12), settable_clock.LONDON) + timedelta(days=days)
 
 
 @st.composite
@@ -110,7 +110,7 @@ def _equals_brute_force(answer: SearchResult, held: list[SearchDocument], reques
 def _assert_order(answer, held, expected, request):
     """Check the page's order against the reference sort keys."""
     score = brute_force.scores(held, request)
-    standing = brute_force.static_boosts(expected, score, dates.today())
+    standing = brute_force.static_boosts(expected, score, settable_clock.today())
     worth = {
         document.id: score[document.id]
         * standing[document.id]

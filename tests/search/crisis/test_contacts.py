@@ -15,9 +15,9 @@ from search.crisis import site_contacts
 from search.crisis.assessment import assess
 from search.crisis.checks import CONFIRMATION_PERIOD, WARNING_PERIOD, validate_contacts
 from search.crisis.site_contacts import contact_rows
-from search.lib import dates
 from search.lib.placeholders import find_placeholder
 from search.models import CrisisContact, LoadedTable
+from signpost import settable_clock
 from signpost.dates import format_date
 from signpost.errors import error_codes
 from tests.accounts import signed_in
@@ -68,8 +68,8 @@ def test_no_national_number_is_taken_for_a_placeholder():
 
 @pytest.mark.usefixtures("contacts")
 def test_daily_command_lists_contacts_due_a_check(own_index, capsys):
-    CrisisContact.objects.update(confirmed_on=dates.today() - CONFIRMATION_PERIOD + WARNING_PERIOD)
-    CrisisContact.objects.filter(name="Childline").update(confirmed_on=dates.today() - CONFIRMATION_PERIOD)
+    CrisisContact.objects.update(confirmed_on=settable_clock.today() - CONFIRMATION_PERIOD + WARNING_PERIOD)
+    CrisisContact.objects.filter(name="Childline").update(confirmed_on=settable_clock.today() - CONFIRMATION_PERIOD)
 
     call_command("maintain_listings")
 
@@ -89,7 +89,7 @@ def test_editor_is_prompted_and_can_confirm_contacts():
 
     assert not [says for says in dashboard_links(editor) if "crisis contact" in says]
     shown = BeautifulSoup(editor.get(INDEX).content, "html.parser").get_text(" ", strip=True)
-    assert f"{format_date(dates.today())} by editor@example.org" in shown
+    assert f"{format_date(settable_clock.today())} by editor@example.org" in shown
 
 
 @pytest.mark.usefixtures("contacts")
@@ -100,7 +100,7 @@ def test_editor_is_prompted_a_month_before_expiry():
         (CONFIRMATION_PERIOD - WARNING_PERIOD, False),
         (CONFIRMATION_PERIOD - WARNING_PERIOD + timedelta(1), True),
     ):
-        CrisisContact.objects.update(confirmed_on=dates.today() - age)
+        CrisisContact.objects.update(confirmed_on=settable_clock.today() - age)
         assert any("crisis contact" in says for says in dashboard_links(editor)) == is_told
 
 
@@ -113,7 +113,7 @@ def test_editing_a_contact_confirms_and_publishes_it():
     changed = CrisisContact.objects.get(slug="shout")
     assert (changed.hours, changed.confirmed_on, changed.confirmed_by.email) == (
         "Evenings",
-        dates.today(),
+        settable_clock.today(),
         "editor@example.org",
     )
     assert "Evenings" in [item.hours for item in site_contacts.contacts()]
@@ -191,7 +191,7 @@ def test_local_numbers_are_asked_for_and_lead_their_theme_once_entered():
 
     assert slugs_for("school hurt my child") == ["999", "social-care", "nspcc", "childline"]
     assert editor.get(LOCAL).context["form"].slugs == ["housing-line", "out-of-hours"]
-    assert CrisisContact.objects.get(slug="social-care").confirmed_on == dates.today()
+    assert CrisisContact.objects.get(slug="social-care").confirmed_on == settable_clock.today()
 
 
 @pytest.mark.usefixtures("contacts")
@@ -217,7 +217,7 @@ def contacts_without_themes(db):
             contact(slug="own", position=3, name="Shelter England", phone="08088004444"),
         ]
     )
-    CrisisContact.objects.update(confirmed_on=dates.today())
+    CrisisContact.objects.update(confirmed_on=settable_clock.today())
 
 
 @pytest.mark.usefixtures("contacts_without_themes")

@@ -12,9 +12,9 @@ from search import registry
 from search.backends import engine
 from search.bootstrap import set_up_synonyms
 from search.documents import ENDING, HAS_WAIT, NO_SPACES
-from search.lib import dates
 from search.query import Intent
 from search.semantic import purpose
+from signpost import settable_clock
 from tests.search.support.queries import find_ids, run_search
 
 HELD_OUT = Path(__file__).parents[1] / "data" / "outings_held_back.csv"
@@ -98,8 +98,8 @@ def test_a_passing_mention_does_not_overtake_a_full_activity(db, source):
 
 
 def test_a_session_that_has_ended_is_not_offered(db, source, monkeypatch):
-    now = datetime(2026, 11, 24, 15, tzinfo=dates.LONDON)
-    monkeypatch.setattr(dates, "now", lambda: now)
+    now = datetime(2026, 11, 24, 15, tzinfo=settable_clock.LONDON)
+    monkeypatch.setattr(settable_clock, "now", lambda: now)
     for name, hour in (("morning", 9), ("running", 14)):
         start = now.replace(hour=hour)
         ends = {start: start + timedelta(hours=2)}

@@ -10,9 +10,10 @@ from math import asin, cos, log, radians, sin, sqrt
 
 from search.backends import duplicates
 from search.documents import FACETS, Point, SearchDocument, half_hours
-from search.lib import analysis, dates
+from search.lib import analysis
 from search.query import Preference, SearchRequest
 from search.ranking import weights
+from signpost import settable_clock
 
 WEIGHTS = (8, 5, 3, 1)
 
@@ -79,7 +80,7 @@ def matches_preference(document: SearchDocument, preference: Preference, request
     if not codes(document, "day").isdisjoint(preference.on_days) and (known := codes(document, "slot")):
         does = does and any(f"{day}-{part}" in known for day in preference.on_days for part in preference.codes)
     if preference.dates:
-        starts = [start.astimezone(dates.LONDON) for start in document.occurrences]
+        starts = [start.astimezone(settable_clock.LONDON) for start in document.occurrences]
         then = [start for start in starts if any(first <= start.date() <= last for first, last in preference.dates)]
         is_dated = bool(then if preference.filter == "time" else starts or document.closed)
         does = (does and not is_dated) or any(is_on(document, start, preference) for start in then)
@@ -90,7 +91,7 @@ def is_on(document: SearchDocument, start: datetime, preference: Preference) -> 
     """Return whether any remaining minute of the occurrence, on its first day, is in the requested hours."""
     length = document.ends.get(start, start + timedelta(hours=1)) - start
     minutes = [start + timedelta(minutes=step) for step in range(length // timedelta(minutes=1))]
-    left = [minute.time() for minute in minutes if minute >= dates.now() and minute.date() == start.date()]
+    left = [minute.time() for minute in minutes if minute >= settable_clock.now() and minute.date() == start.date()]
     return any(opens <= item < closes for item in left for opens, closes in preference.hours or [(time.min, time.max)])
 
 
@@ -157,7 +158,7 @@ def static_boosts(documents: list[SearchDocument], score: dict[str, float], toda
 def next_start(document: SearchDocument, request: SearchRequest) -> float:
     """Return the next start on a selected day, or infinity if there is none."""
     chosen = {day for day in map(str.lower, day_name) if day in request.filters.get("day", ())}
-    to_come = [start for start in document.occurrences if start >= dates.now()]
+    to_come = [start for start in document.occurrences if start >= settable_clock.now()]
     on_them = [start for start in to_come if not chosen or day_name[start.weekday()].lower() in chosen]
     return min((start.timestamp() for start in on_them), default=float("inf"))
 

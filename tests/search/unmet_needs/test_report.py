@@ -11,7 +11,6 @@ from django.http import QueryDict
 
 from cms.accounts.groups import ROLES
 from search import registry
-from search.lib import dates
 from search.models import UnmetNeed
 from search.pipeline.parameters import read_parameters
 from search.registry import Term
@@ -19,6 +18,7 @@ from search.unmet_needs import actions as unmet_need_actions
 from search.unmet_needs.actions import MAX_PER_HOUR, RETENTION_MONTHS, claim_token, count_unmet_need, months_before
 from search.unmet_needs.report import SUPPRESSED, unmet_needs
 from search.unmet_needs.summary import SearchSummary, sign_summary, summarize_search, unsign_summary
+from signpost import settable_clock
 from signpost.errors import error_codes
 
 pytestmark = pytest.mark.django_db
@@ -40,7 +40,7 @@ def add_count(
     times: int, *codes: tuple[str, str], area: str = "CV6", age_band: str = "5-10", month: date | None = None
 ):
     asking = SearchSummary(codes, age_band, area)
-    count_unmet_need(asking=asking, month=month or months_before(dates.today(), 1), times=times)
+    count_unmet_need(asking=asking, month=month or months_before(settable_clock.today(), 1), times=times)
 
 
 def test_search_is_reduced_to_codes_band_and_district(places):
@@ -99,10 +99,10 @@ def test_family_and_each_code_are_counted():
 
 
 def test_counts_are_deleted_after_three_years():
-    add_count(7, AUTISM, month=months_before(dates.today(), RETENTION_MONTHS + 1))
+    add_count(7, AUTISM, month=months_before(settable_clock.today(), RETENTION_MONTHS + 1))
     add_count(7, AUTISM)
 
-    assert set(UnmetNeed.objects.values_list("month", flat=True)) == {months_before(dates.today(), 1)}
+    assert set(UnmetNeed.objects.values_list("month", flat=True)) == {months_before(settable_clock.today(), 1)}
 
 
 def test_table_groups_by_area_and_suppresses_small_counts():
@@ -120,8 +120,8 @@ def test_this_months_searches_do_not_change_the_table():
     add_count(9, AUTISM)
     before = unmet_needs(facet="need", by="area", only={})
 
-    add_count(1, AUTISM, month=dates.today())
-    add_count(1, AUTISM, area="CV2", month=dates.today())
+    add_count(1, AUTISM, month=settable_clock.today())
+    add_count(1, AUTISM, area="CV2", month=settable_clock.today())
 
     assert unmet_needs(facet="need", by="area", only={}) == before
 

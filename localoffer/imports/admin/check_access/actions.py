@@ -12,7 +12,7 @@ from localoffer.lib.values.waits import WAITING_LIST_TEXT
 from localoffer.models import Service
 from localoffer.models.services.availability import Availability, get_wait_changes, read_availability
 from localoffer.models.services.place_topics import build_missing_topic
-from search.lib import dates
+from signpost import settable_clock
 
 _REASON = "Access and booking checked"
 _HAS_SPACES = {AVAILABLE: True, FULL: False}
@@ -91,7 +91,7 @@ def _convert_spaces(listing: Service, choice: str) -> dict[str, Any]:
     elif choice == WAITING_LIST:
         new = Availability(words=WAITING_LIST_TEXT, note=old.note)
     entered = {"waiting_open": _HAS_SPACES.get(choice), "waiting_weeks": new.weeks, "wait_time": new.text}
-    today = dates.today()
+    today = settable_clock.today()
     return get_wait_changes(listing, entered, today) | {"waiting_as_of": today if choice else None}
 
 

@@ -14,7 +14,7 @@ from localoffer.schedules.opening_hours import MAX_SESSION_HOURS
 from localoffer.schedules.unsure import match_sessions, match_unsure_listings
 from localoffer.suggestions.kinds import THINGS_TO_DO
 from localoffer.whats_on.visibility import Visibility, find_visibility
-from search.lib import dates
+from signpost import settable_clock
 
 # Not all of them, because a clinic can look like a club, and a club can be between seasons.
 _ENOUGH = 0.9
@@ -83,4 +83,4 @@ def _get_likely_clubs() -> QuerySet[Service]:
     is_club = Q(kind__in=ACTIVITY_KINDS) | (may_be_mistyped & (_match_short_sessions() | is_unsure))
     lacking_a_time = Schedule.objects.filter(time_check__isnull=True).exclude(freq="")
     has_no_set_times = match_sessions(Schedule.objects.all()) & ~match_sessions(timed | lacking_a_time) & ~is_unsure
-    return Service.objects.published().not_over(dates.today()).filter(is_club).exclude(has_no_set_times)
+    return Service.objects.published().not_over(settable_clock.today()).filter(is_club).exclude(has_no_set_times)

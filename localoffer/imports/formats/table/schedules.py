@@ -16,7 +16,7 @@ from localoffer.when.groups import get_weekdays
 from localoffer.when.reader import MAX_LENGTH, read_when
 from localoffer.when.types import Doubt, Kind, Reading, Session
 from localoffer.when.words import find_likely_hours
-from search.lib.dates import today
+from signpost.settable_clock import today
 
 # An older start date is when a service opened, not the day of an event.
 _RECENT = timedelta(days=365)

@@ -6,7 +6,7 @@ from localoffer.models.services.availability import get_wait_changes
 from localoffer.models.services.choices import TYPE_CHOICES
 from localoffer.models.services.place_topics import get_default_topic
 from localoffer.ui.forms import TermsForm
-from search.lib import dates
+from signpost import settable_clock
 
 
 def clear_default_type(form: Any) -> None:
@@ -54,4 +54,4 @@ class ListingForm(TermsForm):
             store_type(self, cleaned["kind"])
         if self.instance.is_place_to_go and not cleaned.get("topics") and (topic := get_default_topic()):
             cleaned["topics"] = [topic]
-        return cleaned | get_wait_changes(self.instance, cleaned, dates.today())
+        return cleaned | get_wait_changes(self.instance, cleaned, settable_clock.today())

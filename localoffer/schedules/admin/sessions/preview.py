@@ -14,7 +14,7 @@ from localoffer.schedules.descriptions import describe_pattern, describe_season
 from localoffer.schedules.details import get_details
 from localoffer.schedules.occurrences import Occurrence, SchoolCalendar, find_first_omitted_day, planned_occurrences
 from localoffer.schedules.school_calendar import school_calendar
-from search.lib import dates
+from signpost import settable_clock
 from signpost.dates import format_hours, format_weekday_date
 
 DATES_SHOWN = 5
@@ -39,8 +39,8 @@ def present_preview(form: SessionForm) -> dict[str, Any]:
     calendar = school_calendar()
     sessions = []
     for part in split_dates([schedule]):
-        sessions += planned_occurrences(part, on=dates.today(), calendar=calendar, days=366)
-    sessions = [session for session in sessions if session.starts.date() >= dates.today()]
+        sessions += planned_occurrences(part, on=settable_clock.today(), calendar=calendar, days=366)
+    sessions = [session for session in sessions if session.starts.date() >= settable_clock.today()]
     details = get_details(schedule)
     times = [describe_pattern(schedule), format_hours(schedule.opens_at, schedule.closes_at), describe_season(schedule)]
     if schedule.follows_calendar:
@@ -51,7 +51,7 @@ def present_preview(form: SessionForm) -> dict[str, Any]:
     return {
         "schedule": schedule,
         "summary": ", ".join(filter(None, summary)),
-        "omitted_from": find_first_omitted_day([schedule], dates.today(), calendar),
+        "omitted_from": find_first_omitted_day([schedule], settable_clock.today(), calendar),
         "dates": [_describe_date(session, schedule.season, calendar) for session in sessions[:DATES_SHOWN]],
     }
 

@@ -30,7 +30,7 @@ from localoffer.models import (
 )
 from localoffer.reviews.admin.confirm import CONFIRM
 from localoffer.search import documents
-from search.lib import dates
+from signpost import settable_clock
 from tests.accounts import signed_in
 from tests.localoffer.support.editors import dashboard_links, form_of
 from tests.localoffer.support.feeds import a_service, at_a_place
@@ -226,7 +226,7 @@ def test_filtered_list_can_be_exported(editor: Client, sunbeams: Service) -> Non
     ("taken_down", "status"), [("suspended_on", "Suspended"), ("hidden_on", "Hidden until confirmed")]
 )
 def test_hidden_listing_is_not_shown_as_open(editor: Client, sunbeams: Service, taken_down: str, status: str) -> None:
-    Service.objects.filter(pk=sunbeams.pk).update(**{taken_down: dates.today()})
+    Service.objects.filter(pk=sunbeams.pk).update(**{taken_down: settable_clock.today()})
 
     listed = BeautifulSoup(editor.get("/admin/service/", {"q": sunbeams.name}).content, "html.parser")
     table = b"".join(editor.get("/admin/service/", {"q": sunbeams.name, "export": "csv"}).streaming_content).decode()
@@ -324,11 +324,11 @@ def test_term_parent_must_be_another_term_in_its_vocabulary(editor: Client, term
 
 def test_dashboard_tasks_link_to_filtered_lists(editor: Client, sunbeams: Service) -> None:
     other = Service.objects.get(name="Another club")
-    Service.objects.filter(pk=other.pk).update(checked_on=dates.today() - timedelta(days=366))
-    other.sources.update(gone_on=dates.today())
+    Service.objects.filter(pk=other.pk).update(checked_on=settable_clock.today() - timedelta(days=366))
+    other.sources.update(gone_on=settable_clock.today())
     ServiceTerm.objects.create(service=other, term=Term.objects.get(code="things-to-do"))
-    create_guide(review_by=dates.today() - timedelta(days=1))
-    create_guide(review_by=dates.today())
+    create_guide(review_by=settable_clock.today() - timedelta(days=1))
+    create_guide(review_by=settable_clock.today())
 
     site_wide = (
         "coverage",
@@ -357,11 +357,11 @@ def test_dashboard_tasks_link_to_filtered_lists(editor: Client, sunbeams: Servic
 
 
 def test_listing_in_another_source_is_not_gone(editor: Client, sunbeams: Service) -> None:
-    sunbeams.sources.update(gone_on=dates.today())
+    sunbeams.sources.update(gone_on=settable_clock.today())
     import_services([a_service()], source="second feed")
     SourceRecord.objects.filter(source="second feed").update(service=sunbeams)
 
-    assert not Service.objects.filter(get_task_condition("gone", today=dates.today()), pk=sunbeams.pk).exists()
+    assert not Service.objects.filter(get_task_condition("gone", today=settable_clock.today()), pk=sunbeams.pk).exists()
 
 
 def test_unpublished_listings_create_no_tasks(editor: Client, sunbeams: Service) -> None:

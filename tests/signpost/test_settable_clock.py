@@ -2,14 +2,14 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from search.lib import dates
+from signpost import settable_clock
 
 
 def test_today_setting_overrides_the_date(settings):
     settings.TODAY = date(2026, 3, 29)
 
-    assert dates.today() == date(2026, 3, 29)
-    assert dates.now() == datetime(2026, 3, 29, tzinfo=dates.LONDON)
+    assert settable_clock.today() == date(2026, 3, 29)
+    assert settable_clock.now() == datetime(2026, 3, 29, tzinfo=settable_clock.LONDON)
 
 
 @pytest.mark.parametrize(
@@ -26,7 +26,7 @@ def test_today_is_the_day_in_london(settings, monkeypatch, moment, day):
             return moment.astimezone(tz)
 
     settings.TODAY = None
-    monkeypatch.setattr(dates, "datetime", Clock)
+    monkeypatch.setattr(settable_clock, "datetime", Clock)
 
-    assert dates.today() == day
-    assert dates.now() == moment
+    assert settable_clock.today() == day
+    assert settable_clock.now() == moment

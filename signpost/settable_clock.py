@@ -1,4 +1,7 @@
-"""The current date and time for search and freshness (never for the ledger)."""
+"""The current date and time, unless the `TODAY` setting fixes them for a test or a demo.
+
+The ledger, governance, the expiry of links and safeguarding use real time, from `django.utils.timezone`.
+"""
 
 from datetime import date, datetime, time
 from zoneinfo import ZoneInfo
