@@ -12,7 +12,7 @@ from cms.models import SiteSettings
 from localoffer.listings.sessions import has_sessions
 from localoffer.schedules.school_calendar import school_breaks
 from localoffer.whats_on.filters import HOLIDAYS, DateRange, Selection, get_named_ranges
-from signpost import settable_clock as dates
+from signpost import settable_clock
 from signpost.dates import format_date, format_day_month
 
 
@@ -52,7 +52,7 @@ def list_posters(site: SiteSettings) -> list[Poster]:
         )
     ]
     if has_sessions():
-        for span in get_named_ranges(dates.today(), school_breaks()):
+        for span in get_named_ranges(settable_clock.today(), school_breaks()):
             if span.code in HOLIDAYS:
                 posters.append(_build_holiday_poster(span, place))
     return posters

@@ -7,14 +7,13 @@ from datetime import date, datetime, time, timedelta
 from functools import lru_cache
 from itertools import islice
 from typing import Any, Protocol
-from zoneinfo import ZoneInfo
 
 from dateutil import rrule
 
 from localoffer.schedules.yearly_limits import YearlyLimits, get_yearly_limits
 from signpost.dates import ends_next_day
+from signpost.settable_clock import LONDON
 
-LONDON = ZoneInfo("Europe/London")
 HORIZON = 90
 # Families book a summer scheme months ahead.
 MAX_DAYS_TO_START = 366

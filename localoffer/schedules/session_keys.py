@@ -8,8 +8,8 @@ from typing import NamedTuple
 from uuid import UUID
 
 from localoffer.models import Location
-from localoffer.schedules.occurrences import LONDON
 from signpost.dates import ends_next_day
+from signpost.settable_clock import LONDON
 
 SESSION_KEY = re.compile(r"([0-9a-f]{32})_([0-9]{8}T[0-9]{4})([0-9]{4})?_([0-9a-f]{4}|visit)")
 # Replaces the venue's checksum in the key of a day at a place to go, which has no set time.

@@ -19,7 +19,7 @@ from localoffer.schedules.opening_hours import select_sessions
 from localoffer.schedules.school_calendar import school_calendar
 from search.areas.current import area
 from search.geography import district_centroid
-from signpost import settable_clock as dates
+from signpost import settable_clock
 
 
 @dataclass(slots=True)
@@ -71,7 +71,7 @@ class FactFinder:
 
     def __init__(self, terms: Terms) -> None:
         self.terms = terms
-        self.today = dates.today()
+        self.today = settable_clock.today()
         self.calendar = school_calendar()
         self.area = area()
         self.is_known_postcode = cache(_is_known_postcode)

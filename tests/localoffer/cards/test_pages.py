@@ -14,8 +14,8 @@ from localoffer.listings.facets import VenueAccess
 from localoffer.listings.presenters.venue_names import describe_venue
 from localoffer.listings.sessions import ListingSession
 from localoffer.models import AccessFact, Booking, Location, Schedule, Service
-from localoffer.schedules.occurrences import LONDON
 from localoffer.schedules.session_keys import SessionKey
+from signpost.settable_clock import LONDON
 from tests.localoffer.shortlist.support import MY_LIST, get_listing_id, press_button
 from tests.localoffer.support.council import SEARCH, access_term, at, club, key, page, text
 from tests.localoffer.support.feeds import a_service

@@ -8,7 +8,8 @@ from dateutil.rrule import DAILY, FR, MO, MONTHLY, SA, SU, TH, TU, WE, WEEKLY, r
 from hypothesis import given
 from hypothesis import strategies as st
 
-from localoffer.schedules.occurrences import DAYS, LONDON, SchoolCalendar, occurrences, occurrences_of, weekdays
+from localoffer.schedules.occurrences import DAYS, SchoolCalendar, occurrences, occurrences_of, weekdays
+from signpost.settable_clock import LONDON
 
 RRULE_DAYS = (MO, TU, WE, TH, FR, SA, SU)
 NO_CALENDAR = SchoolCalendar()

@@ -11,9 +11,10 @@ from localoffer.imports.actions.run import import_services
 from localoffer.models import Schedule, Service
 from localoffer.oruk.serializers import serialize_schedule
 from localoffer.providers.editable_fields.schedules import TIMES
-from localoffer.schedules.occurrences import LONDON, SchoolCalendar, occurrences_of
+from localoffer.schedules.occurrences import SchoolCalendar, occurrences_of
 from localoffer.schedules.slots import load_slots
 from localoffer.schedules.yearly_limits import YearlyLimits
+from signpost.settable_clock import LONDON
 from tests.localoffer.support.feeds import a_service
 
 CALENDAR = SchoolCalendar(bank_holidays=frozenset({date(2027, 5, 3), date(2027, 5, 31)}))

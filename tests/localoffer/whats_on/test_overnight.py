@@ -9,10 +9,10 @@ from localoffer.cards.hours import describe_opening
 from localoffer.imports.actions.run import import_services
 from localoffer.listings.sessions import find_slots
 from localoffer.models import Schedule, Service
-from localoffer.schedules.occurrences import LONDON
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.schedules.session_keys import SessionKey
 from localoffer.shortlist.cookie import MyList
+from signpost.settable_clock import LONDON
 from tests.localoffer.support.council import club, page, session_rows, text
 
 pytestmark = pytest.mark.usefixtures("directory")
