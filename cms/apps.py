@@ -30,7 +30,6 @@ class CmsConfig(AppConfig):
         from cms.models.checks import check_page_types
         from cms.news.forms import NewsForm
         from cms.redirects import signal_handlers as redirect_signal_handlers
-        from cms.site_import import signal_handlers as site_import_signal_handlers
         from cms.starter import signal_handlers as starter_signal_handlers
         from cms.translations import signal_handlers as translation_signal_handlers
         from cms.weekly_email import signal_handlers as weekly_email_signal_handlers
@@ -64,7 +63,6 @@ class CmsConfig(AppConfig):
         document_addresses.connect()
         account_signal_handlers.connect()
         redirect_signal_handlers.connect()
-        site_import_signal_handlers.connect()
         starter_signal_handlers.connect()
         translation_signal_handlers.connect()
         weekly_email_signal_handlers.connect()

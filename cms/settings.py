@@ -72,6 +72,7 @@ if TODAY and IS_HTTPS:
 
 INSTALLED_APPS = [
     "cms",
+    "cms.launch",
     "localoffer",
     "governance",
     "search",

@@ -19,7 +19,7 @@ from django.test import override_settings
 from django.utils import timezone
 from hypothesis.internal.constants_ast import Constants
 
-from cms.demo import area as demo_area
+from cms.launch.demo import area as demo_area
 from cms.models import SiteSettings
 from search.areas import current
 from search.areas.place_names import read_place_names

@@ -25,7 +25,7 @@ ROOT = Path(__file__).resolve().parent.parent
 # A cached database is rebuilt when any of these changes, because any of them may change what set_up or demo writes.
 TEMPLATE_SOURCES = (
     *(f"{package}/**/*.py" for package in ("cms", "governance", "localoffer", "search", "signpost")),
-    *(f"{package}/data/**/*" for package in ("cms", "cms/demo", "cms/starter", "localoffer", "search")),
+    *(f"{package}/data/**/*" for package in ("cms", "cms/launch/demo", "cms/starter", "localoffer", "search")),
     "requirements.txt",
 )
 # Files in DATA_DIR that must be copied with the database.
@@ -215,7 +215,7 @@ def fill_site() -> None:
     """
     from cms.accounts.groups import create_roles
     from cms.bootstrap.site import create_home_page, create_legal_pages, create_strategies_page, migrate
-    from cms.demo import area
+    from cms.launch.demo import area
     from cms.news.actions import get_or_create_index
     from localoffer.bootstrap import set_up
     from search.models import Note
@@ -235,7 +235,7 @@ def fill_site() -> None:
 def fill_demo() -> None:
     """Add the rest of `set_up`'s data, and the demo, to a copy of the site template."""
     from cms.bootstrap.site import create_initial_data
-    from cms.demo.loader import load
+    from cms.launch.demo.loader import load
 
     create_initial_data(lambda step: None)
     load(lambda step: None)

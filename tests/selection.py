@@ -32,7 +32,7 @@ RUN_ON_POSTGRESQL = (
     # Outside input: PostgreSQL enforces lengths and ranges, rejects NUL and aborts a transaction after an error.
     "tests/cms/find/",
     "tests/cms/redirects/test_missing.py",
-    "tests/cms/site_import/test_actions.py",
+    "tests/cms/launch/site_import/test_actions.py",
     "tests/cms/test_hostile_urls.py",
     "tests/cms/word/",
     "tests/governance/coproduction/consultations/",
@@ -72,7 +72,7 @@ RUN_ON_POSTGRESQL = (
     "tests/search/unmet_needs/",
     # Sweeps that run the queries of every other page.
     "tests/cms/accounts/",
-    "tests/cms/demo/",
+    "tests/cms/launch/demo/",
     "tests/cms/test_every_page.py",
 )
 # Files with few tests that take a long time. They start first, in this order, so that the workers finish together.

@@ -38,7 +38,7 @@ def build_full_pipeline() -> Engine:
     """Query the index from `build_embedded()` as the results page does."""
     bootstrap.set_up()
     replace_area(CouncilArea(codes=["E08000026"], postcode_letters=["CV"], districts=[f"CV{n}" for n in range(1, 8)]))
-    replace_place_names(read_place_names(ROOT / "cms" / "demo" / "data" / "places.csv"))
+    replace_place_names(read_place_names(ROOT / "cms" / "launch" / "demo" / "data" / "places.csv"))
 
     def ask(query: Query) -> int:
         request_started.send(None)

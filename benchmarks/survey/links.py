@@ -16,7 +16,7 @@ from wagtail.models import Page as WagtailPage
 from benchmarks.support.costs import Page
 from benchmarks.support.measuring import PROVIDER, VISITOR, VISITOR_WITH_LIST, open_page
 from benchmarks.support.wsgi_requests import HOST, Response
-from cms.demo.accounts import ACCOUNTS
+from cms.launch.demo.accounts import ACCOUNTS
 
 ROLES = (VISITOR, PROVIDER, *(account.email.partition("@")[0] for account in ACCOUNTS))
 # A record's buttons depend on its state, so the roles with most buttons open several records with each view.

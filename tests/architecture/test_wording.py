@@ -33,7 +33,7 @@ def _read_sentences(path):
 @pytest.fixture(scope="module")
 def sentences():
     paths = [*ROOT.glob("governance/**/*.py"), *ROOT.glob("signpost/home/**/*.py")]
-    for folder in ("governance/templates", "cms/templates", "templates"):
+    for folder in ("governance/templates", "cms/templates", "cms/launch/templates", "templates"):
         paths += [*ROOT.glob(f"{folder}/**/*.html"), *ROOT.glob(f"{folder}/**/*.txt")]
     names = {path: path.relative_to(ROOT).as_posix() for path in paths}
     shown = {path: name for path, name in names.items() if not name.startswith(NOT_SHOWN)}

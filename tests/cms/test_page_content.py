@@ -8,7 +8,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from wagtail.models import PageViewRestriction
 
-from cms.demo.images import image_block
+from cms.launch.demo.images import image_block
 from cms.models import FooterSettings, StandardPage
 from cms.models.footer import validate_link
 from localoffer.models import GuideIndexPage, GuidePage, Service, YoungPeoplePage

@@ -11,7 +11,7 @@ from wagtail.models import Locale, Page, PageViewRestriction
 
 from cms.accounts.groups import create_roles
 from cms.bootstrap.site import create_home_page
-from cms.demo import translations as demo
+from cms.launch.demo import translations as demo
 from cms.models import SiteSettings, StandardPage, StrategiesPage, StrategyPage
 from localoffer.guides.exporter import export_guides
 from localoffer.models import GuideIndexPage, GuidePage

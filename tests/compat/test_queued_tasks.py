@@ -59,5 +59,6 @@ def _upgrade_and_run(path, queue_name, arguments):
         backend_name="background",
         run_after=timezone.now(),
     )
-    import_module("cms.migrations.0031_moved_tasks").rename_tasks(apps, SimpleNamespace(connection=connection))
+    for migration in ("0031_moved_tasks", "0035_moved_website_import"):
+        import_module(f"cms.migrations.{migration}").rename_tasks(apps, SimpleNamespace(connection=connection))
     return queue.run(queue.claim_next(queue_name, "worker"))

@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from governance.models import Body, Decision, Edition, Override
 from governance.states import EditionState
-from tests.cms.onboarding.support import boards_data
+from tests.cms.launch.onboarding.support import boards_data
 from tests.journeys.support import Browser
 
 TITLE = "Every child belongs"

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from hypothesis import settings
 
-from cms.demo import area as demo_area
+from cms.launch.demo import area as demo_area
 from search import backends, registry
 from search.areas import directory
 from search.areas.place_names import read_place_names

@@ -1,6 +1,6 @@
 import pytest
 
-from cms.demo import area as demo_area
+from cms.launch.demo import area as demo_area
 from search import geography
 from search.areas import directory
 from search.areas.actions import load_postcodes

@@ -59,7 +59,7 @@ def test_admin_templates_show_local_twelve_hour_times(source, text):
 
 def test_no_template_shows_a_24_hour_time():
     for package in PACKAGES:
-        for path in (ROOT / package / "templates").rglob("*.*"):
+        for path in (ROOT / package).glob("**/templates/**/*.*"):
             assert b"H:i" not in path.read_bytes(), path
 
 

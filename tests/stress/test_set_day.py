@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from cms.demo.loader import load
+from cms.launch.demo.loader import load
 from governance import bootstrap
 from governance.models import Decision
 

@@ -12,8 +12,8 @@ from django.conf import settings
 from django.utils import timezone
 
 from cms.integrations.kept_files import selectors as kept_files
+from cms.launch.site_import import stored_copies
 from cms.models import FileText, SiteImport
-from cms.site_import import stored_copies
 from governance.core.files.text import read_file_text
 from governance.core.ledger.serializers import subject_of
 from governance.privacy.erasure.leftovers import queue_deletion

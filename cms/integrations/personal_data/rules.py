@@ -10,8 +10,8 @@ from datetime import date
 from enum import Enum, auto
 from typing import Any
 
+from cms.launch.site_import import stored_copies
 from cms.media.documents import delete_held_uploads
-from cms.site_import import stored_copies
 from governance.core.ledger.registry import recorded_models
 from localoffer.feedback.actions.respond import erase_expired_contacts
 from localoffer.imports.actions.plan import purge_old_import_data

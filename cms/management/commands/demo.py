@@ -7,10 +7,10 @@ from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 from django.urls import reverse
 
-from cms.demo import area
-from cms.demo.accounts import ACCOUNTS, read_passwords
-from cms.demo.loader import load
-from cms.demo.localoffer.providers import EMAIL
+from cms.launch.demo import area
+from cms.launch.demo.accounts import ACCOUNTS, read_passwords
+from cms.launch.demo.loader import load
+from cms.launch.demo.localoffer.providers import EMAIL
 from search.models import CouncilArea
 from signpost.cli.progress import show_steps
 

@@ -7,15 +7,15 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.core.management.base import CommandError, CommandParser
 
+from cms.launch.site_import import reading, tasks
+from cms.launch.site_import.address_list import parse_addresses
+from cms.launch.site_import.extraction.selection import validate_selector
+from cms.launch.site_import.progress import CancelledError, Progress
+from cms.launch.site_import.report import iter_report
+from cms.launch.site_import.sources.addresses import get_host
+from cms.launch.site_import.sources.web import clean_url
 from cms.management.commands.import_word import find_parent
 from cms.models import SiteImport
-from cms.site_import import reading, tasks
-from cms.site_import.address_list import parse_addresses
-from cms.site_import.extraction.selection import validate_selector
-from cms.site_import.progress import CancelledError, Progress
-from cms.site_import.report import iter_report
-from cms.site_import.sources.addresses import get_host
-from cms.site_import.sources.web import clean_url
 from signpost.cli.importing import ImportCommand
 from signpost.cli.progress import show_steps
 from signpost.inputs.bounded_readers import read_file

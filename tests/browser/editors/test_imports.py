@@ -13,7 +13,7 @@ from tests.localoffer.support.prices import price_of
 
 
 def test_preview_apply_and_undo_import(editor: Page, tmp_path: Path) -> None:
-    feed = json.loads((ROOT / "cms/demo/data/neighbour.json").read_text())["now"]
+    feed = json.loads((ROOT / "cms/launch/demo/data/neighbour.json").read_text())["now"]
     feed[1]["fees"] = "£1"
     file = tmp_path / "avonford.json"
     file.write_text(json.dumps(feed))

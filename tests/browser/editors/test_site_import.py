@@ -16,7 +16,7 @@ from tests.databases import ROOT
 
 
 def test_import_a_zip_of_saved_pages(committed, desktop, tmp_path):
-    folder = shutil.copytree(ROOT / "tests/cms/site_import/data/site", tmp_path / "site")
+    folder = shutil.copytree(ROOT / "tests/cms/launch/site_import/data/site", tmp_path / "site")
     (folder / "assets/docs/Travel Policy 2025.pdf").unlink()
     archive = shutil.make_archive(tmp_path / "old-site", "zip", folder)
     user = User.objects.create_user(email="editor@example.org")

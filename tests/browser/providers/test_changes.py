@@ -7,7 +7,7 @@ from django.contrib.sessions.models import Session
 from django.core import mail
 from playwright.sync_api import Page, expect
 
-from cms.demo.localoffer.providers import EMAIL
+from cms.launch.demo.localoffer.providers import EMAIL
 from localoffer.models import PatchRow, Service
 from tests.browser.support import checks
 from tests.browser.support.navigation import follow

@@ -15,8 +15,8 @@ from django.urls import get_resolver, resolve, reverse
 from wagtail.models import Page
 
 from benchmarks.survey.links import list_routes
-from cms.demo.accounts import ACCOUNTS
-from cms.demo.localoffer import providers as demo_providers
+from cms.launch.demo.accounts import ACCOUNTS
+from cms.launch.demo.localoffer import providers as demo_providers
 from cms.models import StandardPage
 from governance.core.ledger import checkpoints
 from localoffer.models import Comment, GuideOwnership, Provider, ReviewLink, Service

@@ -32,7 +32,7 @@ from tests.cms.accounts.support import (
     role,
     sign_in,
 )
-from tests.cms.onboarding.support import boards_data
+from tests.cms.launch.onboarding.support import boards_data
 from tests.cms.support.sign_in import SECRET
 from tests.factories import governance as making
 

@@ -4,8 +4,8 @@ import pytest
 from bs4 import BeautifulSoup
 from django.contrib.auth import get_user_model
 
-from cms.demo.accounts import ACCOUNTS
 from cms.home.roles import SHORTCUTS
+from cms.launch.demo.accounts import ACCOUNTS
 from tests.admin_titles import repeats_title
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("demonstration")]

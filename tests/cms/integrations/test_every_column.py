@@ -27,8 +27,8 @@ from cms.integrations.personal_data import checks
 from cms.integrations.personal_data.places import Places
 from cms.integrations.personal_data.registry import OLD_PAGE_COPY, list_rules, list_text_fields
 from cms.integrations.personal_data.rules import FILES, Action
+from cms.launch.site_import import stored_copies
 from cms.models import FormerFilename, JobRun, NewsPage, OldPage, SiteImport, User
-from cms.site_import import stored_copies
 from governance.documents.pages import GovernedPage
 from governance.models import Appointment, Post
 from governance.privacy.erasure.cells import Cell

@@ -4,7 +4,7 @@ import pytest
 from bs4 import BeautifulSoup
 from wagtail.contrib.redirects.models import Redirect
 
-from cms.demo import old_website
+from cms.launch.demo import old_website
 from cms.models import MissingPath, StandardPage
 from cms.redirects.missing import actions
 from cms.redirects.missing.screening import can_store

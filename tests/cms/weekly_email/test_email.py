@@ -13,7 +13,7 @@ from django.urls import reverse
 from django.utils import timezone
 from wagtail import hooks
 
-from cms.demo.dates import as_of
+from cms.launch.demo.dates import as_of
 from cms.models import User, WeeklyEmailPreference
 from governance.bodies.actions import memberships, registers
 from governance.meetings.actions import action_items
@@ -25,7 +25,7 @@ from governance.states import Outcome
 from localoffer.models import BankHoliday
 from search import bootstrap
 from signpost.home.tasks import TASKS_HOOK, Group, TaskRow
-from tests.cms.onboarding.support import finish_list
+from tests.cms.launch.onboarding.support import finish_list
 from tests.factories import governance as making
 from tests.governance.support import officers
 

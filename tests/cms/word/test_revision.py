@@ -7,8 +7,8 @@ import pytest
 from django.urls import reverse
 from wagtail.models import Comment
 
-from cms.demo.images import image_block
 from cms.downloads.presenters import build_marked_outline
+from cms.launch.demo.images import image_block
 from cms.models import ActionPlanPage, StandardPage
 from cms.word.content import WordContent
 from cms.word.revision import CurrentDraft

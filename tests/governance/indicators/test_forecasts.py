@@ -17,7 +17,7 @@ from governance.indicators.periods import parse_period
 from governance.models import LedgerEntry, Reading
 from governance.plan.scorecard import get_scorecard
 from search.models import LoadedTable
-from tests.cms.onboarding.support import finish_list
+from tests.cms.launch.onboarding.support import finish_list
 from tests.errors import raises_code
 from tests.governance.indicators.tables import BY, load, row, set_council
 from tests.governance.support import approval_rounds, officers

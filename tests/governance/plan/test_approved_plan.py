@@ -10,7 +10,7 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
-from cms.demo.dates import as_of
+from cms.launch.demo.dates import as_of
 from cms.weekly_email.actions import send_weekly_emails
 from governance.documents import draft_diff
 from governance.exceptions import ActionError

@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from cms.demo.dates import as_of
+from cms.launch.demo.dates import as_of
 from governance.approvals.actions.submit import submit_edition
 from governance.audit import integrity
 from governance.documents import approval_status

@@ -6,7 +6,7 @@ import pytest
 from bs4 import BeautifulSoup
 from django.utils import timezone
 
-from cms.demo.dates import as_of
+from cms.launch.demo.dates import as_of
 from governance.indicators.actions import save_indicator
 from governance.models import Decision, Indicator, PlanYear, ReportingRound
 from governance.plan.actions import amendments, content, progress, revisions

@@ -7,8 +7,8 @@ from bs4 import BeautifulSoup
 from django.urls import reverse
 from django.utils import timezone
 
-from cms.demo.dates import as_of
 from cms.integrations import document_search
+from cms.launch.demo.dates import as_of
 from governance.documents import approval_status
 from governance.documents.actions import editions, reviews
 from governance.exceptions import ActionError

@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 
 from django.utils import timezone
 
-from cms.demo.dates import as_of
+from cms.launch.demo.dates import as_of
 from governance.bodies.actions import registers
 from governance.documents.actions import editions
 from governance.models import Document, Milestone, Person, PlanAction, PlanYear, Priority

@@ -9,7 +9,7 @@ from django.test import Client
 from localoffer.coverage.selectors import CoverageStatus, get_checklist
 from localoffer.models import CoverageRow, GuidePage, Service
 from tests.accounts import signed_in
-from tests.cms.onboarding.support import finish_list
+from tests.cms.launch.onboarding.support import finish_list
 from tests.localoffer.coverage.support import get_checklist_line, set_requirement
 from tests.localoffer.support.council import page, text
 from tests.localoffer.support.editors import form_of

@@ -18,7 +18,7 @@ from localoffer.lib.screening import messages as screening
 from localoffer.models import Claim, Comment, CommentState, Ground, OfferSettings, SafeguardingAlert
 from signpost.dates import format_time
 from tests.accounts import client_for
-from tests.cms.onboarding.support import finish_list
+from tests.cms.launch.onboarding.support import finish_list
 from tests.errors import raises_code
 from tests.form_messages import ALARM, EMERGENCY, POSSIBLE, ROMANIAN, TO_READ_TODAY
 from tests.localoffer.feedback.support import (

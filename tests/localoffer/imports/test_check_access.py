@@ -15,7 +15,7 @@ from localoffer.models import AccessFact, CheckedBy, ImportPlan, Location, Servi
 from localoffer.reviews.actions.confirm import Confirmer, confirm_access
 from localoffer.waiting_times.presenters import get_waits
 from search.pipeline.parameters import read_parameters
-from tests.cms.onboarding.support import get_steps
+from tests.cms.launch.onboarding.support import get_steps
 from tests.localoffer.support.editors import dashboard_links, form_of
 
 pytestmark = pytest.mark.django_db

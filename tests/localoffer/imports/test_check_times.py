@@ -26,7 +26,7 @@ from localoffer.schedules.timetable import get_timetable
 from localoffer.schedules.unsure import count_unsure_listings
 from localoffer.when.types import Reading
 from tests.accounts import signed_in
-from tests.cms.onboarding.support import get_steps
+from tests.cms.launch.onboarding.support import get_steps
 from tests.localoffer.imports.support import import_csv
 from tests.localoffer.support.editors import dashboard_links, form_of
 

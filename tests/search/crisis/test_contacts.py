@@ -21,7 +21,7 @@ from signpost import settable_clock
 from signpost.dates import format_date
 from signpost.errors import error_codes
 from tests.accounts import signed_in
-from tests.cms.onboarding.support import finish_list
+from tests.cms.launch.onboarding.support import finish_list
 from tests.localoffer.support.editors import dashboard_links, form_of, read_form
 
 TODAY = date(2026, 11, 24)

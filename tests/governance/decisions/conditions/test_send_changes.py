@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from cms.demo.dates import as_of
+from cms.launch.demo.dates import as_of
 from governance.audit import integrity
 from governance.decisions.actions import amend
 from governance.decisions.conditions.actions import discharge as conditions

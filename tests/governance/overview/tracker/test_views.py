@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 from openpyxl import load_workbook
 
-from cms.demo.dates import as_of
+from cms.launch.demo.dates import as_of
 from governance.approvals.actions import default_route, submit
 from governance.approvals.workshops import actions as workshop_actions
 from governance.bodies.actions import registers

@@ -7,7 +7,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from cms.demo.dates import as_of
+from cms.launch.demo.dates import as_of
 from governance.bodies.actions import registers
 from governance.indicators.actions import save_indicator
 from governance.indicators.periods import list_periods

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from cms.demo.dates import as_of
+from cms.launch.demo.dates import as_of
 from cms.weekly_email.actions import send_weekly_emails
 from governance.exceptions import ActionError
 from governance.models import SubmittedUpdate
