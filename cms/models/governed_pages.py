@@ -11,7 +11,7 @@ from governance.documents.pages import GovernedPage
 from governance.evidence import snapshot as sef_snapshot
 from governance.models import Document, Judgement, Pin
 from governance.plan import snapshot
-from governance.priority_offers.panels import PriorityOffersPanel
+from governance.plan.priority_offers.panels import PriorityOffersPanel
 from governance.privacy.hiding.reader import unredacted
 from signpost.blocks import ContentField
 from signpost.blocks.panels import WordImportPanel

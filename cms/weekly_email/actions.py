@@ -11,9 +11,9 @@ from cms.weekly_email.selectors import Recipient
 from governance.core.ledger import chain
 from governance.core.ledger.actors import Actor
 from governance.decisions.actions import reminders
-from governance.lib.dates import WorkingDays
 from governance.models import Condition, MeetingAction, Person, PlanAction
 from governance.plan.actions import owners
+from governance.rules.dates import WorkingDays
 from localoffer.schedules.school_calendar import load_bank_holidays
 from signpost.home.tasks import TaskRow
 from signpost.mail import send_notification

@@ -10,8 +10,8 @@ from django.utils import timezone
 from django.utils.html import format_html
 
 from governance.core.files import snapshot_html
-from governance.corrections.approved_text import selectors as correction_selectors
 from governance.documents import approval_status, draft_diff
+from governance.documents import corrections as correction_selectors
 from governance.documents import selectors as document_selectors
 from governance.evidence import snapshot as sef_snapshot
 from governance.meetings.exports import formatting

@@ -14,6 +14,7 @@ from governance.documents.admin import (
     home_tasks,
     page_editor,
     progress,
+    recent_edits,
     saved_drafts,
     start,
     views,
@@ -43,6 +44,7 @@ site.add_buttons(actions.ACTIONS, order=130)
 features.add_tasks(OfficerTasks(home_tasks.get_tasks))
 features.add_tasks(progress.get_returned_tasks)
 hooks.register("construct_homepage_panels", progress.add_own_drafts_panel)
+hooks.register("construct_homepage_panels", recent_edits.replace_recent_edits_panel)
 
 site.admin_urls.add(
     path("editions/new/", start.OfficerStartView.as_view(), name="edition-new"),

@@ -8,7 +8,6 @@ from django.views.decorators.http import require_safe
 
 from governance.indicators import charts, selectors, sparkline
 from governance.indicators.values import LOCAL_RELEASE, to_number
-from governance.lib import csv_export
 from governance.models import Indicator, Priority, Reading
 from governance.plan import measures
 from governance.plan.public.views import list_plan_measures
@@ -16,6 +15,7 @@ from governance.plan.scorecard import get_scorecard
 from governance.plan.selectors import revisions_of
 from governance.ui.public.slugs import get_by_slug
 from signpost.dates import format_date
+from signpost.exports import csv_export
 
 CSV_COLUMNS = ["area_code", "area_name", "period", "value", "symbol", "unit", "source", "release", "kind"]
 

@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterable
 from decimal import ROUND_HALF_UP, Decimal
 
-from governance.lib.small_counts import is_small
 from governance.models import Indicator, Reading
+from governance.privacy.hiding.small_counts import is_small
 from signpost.errors import ErrorDetail
 
 Unit = Indicator.Unit

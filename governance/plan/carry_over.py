@@ -9,8 +9,8 @@ from django.utils import timezone
 
 from governance.indicators.selectors import load_series
 from governance.indicators.series import Point
-from governance.lib.due_dates import Due, format_due, parse_due
 from governance.models import Measure, PlanYear
+from governance.models.delivery.due_dates import Due, format_due, parse_due
 from governance.plan import selectors
 from governance.plan.measures import list_measures
 from governance.plan.risks.selectors import list_risks

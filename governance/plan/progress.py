@@ -6,8 +6,6 @@ from dataclasses import dataclass, field
 from datetime import date, timedelta
 from typing import cast
 
-from governance.lib import action_statuses
-from governance.lib.due_dates import Due, DuePeriod, describe_due
 from governance.models import (
     Milestone,
     PlanAction,
@@ -16,6 +14,8 @@ from governance.models import (
     ProgressUpdate,
     ReportingRound,
 )
+from governance.models.delivery import action_statuses
+from governance.models.delivery.due_dates import Due, DuePeriod, describe_due
 from signpost.dates import format_date
 
 Status = ProgressUpdate.Status

@@ -13,7 +13,7 @@ from governance.audit import versions
 from governance.bodies import presenters as body_presenters
 from governance.coproduction import selectors as coproduction_selectors
 from governance.core.files import snapshot_html
-from governance.corrections.approved_text import selectors as correction_selectors
+from governance.documents import corrections as correction_selectors
 from governance.documents.selectors import DocumentOverview
 from governance.evidence import changes as evidence_changes
 from governance.evidence import snapshot as sef_snapshot

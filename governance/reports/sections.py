@@ -13,8 +13,6 @@ from governance.approvals.prior_approvals import selectors as prior_approvals
 from governance.core.ledger import corrections
 from governance.indicators.charts import render_chart
 from governance.indicators.series import Point, Series
-from governance.lib import action_statuses
-from governance.lib.counts import describe_counts
 from governance.models import (
     BoardReport,
     Decision,
@@ -27,7 +25,9 @@ from governance.models import (
     Priority,
     Reading,
 )
+from governance.models.delivery import action_statuses
 from governance.plan import lateness
+from governance.plan.counts import describe_counts
 from governance.plan.measures import ByPriority, describe_status
 from governance.plan.progress import NO_UPDATE, STATUS_LABELS, ActionProgress, PriorityProgress
 from governance.reports import selectors

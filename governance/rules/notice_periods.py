@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
-from governance.lib.dates import ENGLAND, EVERY_DAY, Days
+from governance.rules.dates import ENGLAND, EVERY_DAY, Days
 from signpost.dates import format_date, months_after
 from signpost.errors import ErrorDetail
 

@@ -15,10 +15,10 @@ from governance.exceptions import ActionError
 from governance.models.submissions import Access
 from governance.plan import selectors as plan_selectors
 from governance.plan.actions import content
+from governance.plan.priority_offers import actions
+from governance.plan.priority_offers.selectors import list_draft_offers, list_draft_priorities, list_offers
 from governance.plan.public.links import load_delivery
 from governance.plan.strategy import section_key
-from governance.priority_offers import actions
-from governance.priority_offers.selectors import list_draft_offers, list_draft_priorities, list_offers
 from governance.rules.types import Privacy
 from tests.errors import raises_code
 from tests.governance.privacy.support import withhold

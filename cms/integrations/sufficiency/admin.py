@@ -12,13 +12,13 @@ from wagtail.admin.auth import user_passes_test
 from cms.integrations.sufficiency import actions
 from governance.indicators.charts import choose_layout, draw_bars
 from governance.indicators.selectors import load_series
-from governance.lib.csv_export import csv_response
 from governance.ui.action_view import GovernanceActionView
 from governance.ui.base import can_view_governance, get_blocking_errors, get_current_person
 from localoffer.maps.markers import build_markers
 from localoffer.maps.views import load_services, map_response
 from localoffer.models import School, SchoolImport
 from localoffer.schools import sufficiency
+from signpost.exports.csv_export import csv_response
 from signpost.screens.action_view import Crumb, build_breadcrumbs
 
 CSV_COLUMNS = ("URN", "School", "Provision", "Phase", "Needs", "Specialist places", "Pupils in specialist places")

@@ -21,12 +21,12 @@ from cms.launch.demo.governance.steps import (
 from governance.bodies.actions import memberships, registers
 from governance.decisions.actions import correct, record
 from governance.documents.actions import reviews
-from governance.lib.dates import ENGLAND
 from governance.meetings.actions import agenda, attendance, papers, status
 from governance.meetings.minutes import minutes_text
 from governance.meetings.minutes.actions import minutes
 from governance.meetings.minutes.actions.notes import write_notes
 from governance.models import Attendance, Body, Edition, Meeting, Person, Seat
+from governance.rules.dates import ENGLAND
 from governance.rules.types import Formalities, Resolution
 from governance.scrutiny.actions import questions
 from governance.states import MeetingState, Outcome

@@ -13,8 +13,8 @@ from wagtail.admin import messages
 from governance.audit import integrity, last_check, timeline
 from governance.audit.admin.forms import LedgerFilter
 from governance.core.ledger.chain import export as write_export
-from governance.lib import csv_export
 from governance.ui.base import post_only_view, read_only_view, render_admin
+from signpost.exports import csv_export
 from signpost.exports.responses import attachment_response
 
 PAGE_SIZE = 50

@@ -14,7 +14,6 @@ from governance.bodies.actions import base
 from governance.bodies.admin.forms import BodyForm
 from governance.bodies.admin.model_admin import GovernanceModelAdmin, Inspect, RegisterForm
 from governance.core import permissions
-from governance.handover.actions import validate_handover
 from governance.models import Appointment, Body, Membership, Person, Post, Terms
 from governance.rules import quorum
 from governance.ui.base import get_current_person
@@ -139,7 +138,7 @@ class PersonInspect(Inspect):
         appointments = person.appointments.select_related("body").order_by("-valid_from")
         memberships = person.memberships.select_related("body").order_by("-valid_from")
         return super().get_context_data(
-            can_hand_over=by is not None and not validate_handover(by=by),
+            can_hand_over=by is not None and not permissions.validate_partnership_officer(by),
             access_problems=access.list_problems([*appointments, *memberships]),
             appointments=appointments,
             memberships=memberships,

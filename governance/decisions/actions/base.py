@@ -10,10 +10,10 @@ from governance.core.ledger import chain, embargo
 from governance.decisions.actions import ask_chair
 from governance.documents import approval_status, workflow
 from governance.documents.actions import snapshots
-from governance.lib.dates import format_moment
 from governance.meetings.forward_plan import actions as forward_plan_actions
 from governance.models import Basis, Body, Condition, Decision, Passage, Person, Pin, PlannedDecision, Post, Submission
 from governance.rules import approval_routes, effective_dates, resolutions, terms_of_reference
+from governance.rules.dates import format_moment
 from governance.rules.types import Resolution, model_fields
 from governance.signals import record_changed
 from governance.states import CallInState, ConditionState, Outcome, SubmissionState

@@ -22,7 +22,6 @@ from governance.decisions.conditions.actions import send_changes
 from governance.documents import amendments
 from governance.documents.actions import snapshots
 from governance.exceptions import raise_if_errors
-from governance.lib.dates import format_moment
 from governance.models import (
     Body,
     Confirmation,
@@ -36,6 +35,7 @@ from governance.models import (
 from governance.rules import (
     separation_of_duties,
 )
+from governance.rules.dates import format_moment
 from governance.rules.resolutions import validate_kind_quorum, validate_postponement, validate_rescission_outcome
 from governance.signals import record_changed
 from governance.states import GRANTING

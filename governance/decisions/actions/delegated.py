@@ -12,7 +12,6 @@ from governance.decisions import shortfalls
 from governance.decisions.actions import base as decision_base
 from governance.decisions.mandates import validate_mandate
 from governance.exceptions import raise_if_errors, validate_reason
-from governance.lib.dates import format_moment
 from governance.meetings.actions import private_session
 from governance.models import (
     CLOSED,
@@ -37,6 +36,7 @@ from governance.rules import (
     separation_of_duties,
     voting,
 )
+from governance.rules.dates import format_moment
 from governance.rules.types import OPEN, Mandate, Privacy, Resolution, model_fields
 from governance.signals import record_changed
 from governance.states import MeetingState, Outcome, SubmissionState

@@ -13,7 +13,6 @@ from governance.decisions.actions import base as decision_base
 from governance.documents import approval_status
 from governance.documents.actions import snapshots
 from governance.exceptions import raise_if_errors
-from governance.lib.dates import format_moment
 from governance.models import (
     CLOSED,
     OPEN_STATES,
@@ -35,6 +34,7 @@ from governance.rules import (
     separation_of_duties,
     voting,
 )
+from governance.rules.dates import format_moment
 from governance.rules.resolutions import validate_kind_quorum
 from governance.rules.types import Resolution
 from governance.states import (

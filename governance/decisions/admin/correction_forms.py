@@ -11,9 +11,7 @@ from django.utils import timezone
 from governance.decisions import attendance_changes, selectors, shortfalls, sign_off
 from governance.decisions.actions import correct, recount
 from governance.decisions.admin import resolution_wording
-from governance.decisions.admin.external.forms import build_publication_field
-from governance.decisions.admin.forms import BetweenMeetingsForm, QueriesMixin
-from governance.meetings.admin.agenda.decision_forms import (
+from governance.decisions.admin.decision_forms import (
     ConditionFormSet,
     ConditionsMixin,
     DecisionForm,
@@ -21,6 +19,8 @@ from governance.meetings.admin.agenda.decision_forms import (
     VotesForm,
     get_conditions_initial,
 )
+from governance.decisions.admin.external.forms import build_publication_field
+from governance.decisions.admin.forms import BetweenMeetingsForm, QueriesMixin
 from governance.models import Basis, Decision, PlannedDecision
 from governance.rules import approval_routes, attendance, effective_dates, exempt_information, resolutions
 from governance.rules.types import NewCondition, Resolution, pop_fields

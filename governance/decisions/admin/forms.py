@@ -9,9 +9,9 @@ from governance.core.ledger.serializers import subject_of
 from governance.decisions import confirmation_summary, mandates, shortfalls, sign_off
 from governance.decisions.actions import confirm, duty_overrides
 from governance.decisions.admin import resolution_wording
+from governance.decisions.admin.decision_forms import ConditionFormSet, ConditionsMixin, FormalitiesForm
 from governance.decisions.conditions import text_changes
 from governance.meetings.actions import private_session
-from governance.meetings.admin.agenda.decision_forms import ConditionFormSet, ConditionsMixin, FormalitiesForm
 from governance.models import (
     OPEN_STATES,
     Access,

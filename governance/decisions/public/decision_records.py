@@ -5,9 +5,9 @@ from typing import Any
 
 from django.utils import timezone
 
-from governance.corrections.approved_text import selectors as correction_selectors
 from governance.decisions import follow_up
 from governance.documents import approval_status, snapshot_format
+from governance.documents import corrections as correction_selectors
 from governance.documents.approval_status import PublicAccess
 from governance.meetings import papers
 from governance.models import (

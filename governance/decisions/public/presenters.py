@@ -15,11 +15,11 @@ from governance.approvals import public as route_steps
 from governance.approvals.public import IN_FORCE, RouteOutline, Step
 from governance.core.ledger import checkpoints, visibility
 from governance.core.ledger.serializers import serialize_entry
-from governance.corrections.approved_text import selectors as correction_selectors
 from governance.decisions import correction_notes, follow_up, shortfalls
 from governance.decisions.conditions import text_changes
 from governance.decisions.follow_up import FollowUp
 from governance.decisions.public import decision_records
+from governance.documents import corrections as correction_selectors
 from governance.documents import selectors as document_selectors
 from governance.documents import snapshot_format, text_diff
 from governance.documents.actions import snapshots

@@ -14,10 +14,9 @@ from governance.decisions import correction_notes, follow_up, shortfalls
 from governance.decisions import selectors as decision_selectors
 from governance.decisions.public import decision_list, decision_records
 from governance.decisions.public import presenters as decision_presenters
-from governance.lib import csv_export
 from governance.models import Decision
 from governance.ui.public.cache import cache_as_public
-from signpost.exports import letterhead
+from signpost.exports import csv_export, letterhead
 from signpost.resources import package_path
 
 COLUMNS = ["id", "title", "body", "meeting_date", "outcome", "adopted", "page_url", "fingerprint", "record", "notice"]

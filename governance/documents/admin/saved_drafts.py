@@ -7,9 +7,9 @@ from django.urls import reverse
 from governance.audit import saved_drafts
 from governance.documents.admin.page.facts import EditionFacts
 from governance.documents.admin.views import get_edition, get_edition_crumbs
-from governance.lib import csv_export
 from governance.models import Edition
 from governance.ui.base import read_only_view, render_admin
+from signpost.exports import csv_export
 
 TITLE = "Saved drafts"
 

@@ -11,7 +11,7 @@ from governance.approvals.prior_approvals import selectors as prior_approvals
 from governance.approvals.public import get_route_steps
 from governance.coproduction import selectors as coproduction_selectors
 from governance.core.ledger import visibility
-from governance.corrections.approved_text import selectors as correction_selectors
+from governance.documents import corrections as correction_selectors
 from governance.documents import selectors as document_selectors
 from governance.documents.public import presenters
 from governance.documents.public.versions import load_versions

@@ -9,8 +9,8 @@ from governance.approvals.prior_approvals import selectors as prior_approvals
 from governance.coproduction.consultations.public import open_consultations
 from governance.core.files import storage
 from governance.core.ledger import visibility
-from governance.corrections.approved_text import selectors as correction_selectors
 from governance.documents import approval_status
+from governance.documents import corrections as correction_selectors
 from governance.documents import exports as edition_export
 from governance.documents import selectors as document_selectors
 from governance.documents.public import presenters

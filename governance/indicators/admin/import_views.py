@@ -29,10 +29,10 @@ from governance.indicators.imports.actions import (
 from governance.indicators.imports.dfe import Extract
 from governance.indicators.permissions import validate_editor
 from governance.indicators.values import format_reading, format_value, is_small_count
-from governance.lib.csv_export import csv_response
 from governance.models import Indicator
 from governance.ui.base import read_only_view
 from governance.ui.import_view import GovernanceImportView
+from signpost.exports.csv_export import csv_response
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.import_view import ImportResult

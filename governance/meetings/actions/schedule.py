@@ -12,7 +12,6 @@ from django.utils import timezone
 from governance.core.ledger import chain
 from governance.core.permissions import validate_clerk
 from governance.exceptions import raise_if_errors
-from governance.lib import dates
 from governance.meetings import emails
 from governance.meetings.actions import apologies
 from governance.meetings.actions.base import run_elsewhere_error
@@ -22,6 +21,7 @@ from governance.models import (
     Meeting,
     Person,
 )
+from governance.rules import dates
 from governance.states import (
     CALLED_OFF,
     TO_COME,

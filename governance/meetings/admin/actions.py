@@ -4,9 +4,9 @@ from functools import partial
 from typing import Any
 
 from governance.decisions.actions import ask_chair, meeting_dates
-from governance.lib import dates
 from governance.meetings.actions import status, unfinished_business
 from governance.meetings.admin.forms import AmendMeetingForm, MeetingDateForm, RelistForm, RescheduleForm
+from governance.rules import dates
 from governance.states import MeetingState
 from governance.ui.base_forms import ReasonForm
 from governance.ui.buttons.base import Actions, RecordActionView

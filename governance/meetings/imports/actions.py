@@ -18,7 +18,6 @@ from governance.core.ledger.serializers import subject_of
 from governance.core.permissions import validate_clerk
 from governance.decisions.actions import external
 from governance.exceptions import ActionError, raise_if_errors
-from governance.lib.dates import format_moment
 from governance.meetings.actions import external as external_meetings
 from governance.meetings.actions.base import release_submission
 from governance.meetings.imports import matches, moderngov, resolutions
@@ -37,6 +36,7 @@ from governance.models import (
     Submission,
 )
 from governance.rules import exempt_information
+from governance.rules.dates import format_moment
 from governance.rules.exempt_information import DEFAULT_PUBLIC_TITLE
 from governance.rules.types import Resolution
 from governance.states import ON_AN_AGENDA, ItemState, MeetingState, Outcome

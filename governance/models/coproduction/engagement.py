@@ -7,9 +7,9 @@ from typing import Any
 from django.db import models
 from django.db.models.functions import Lower
 
-from governance.lib.small_counts import SMALLEST_PUBLIC_COUNT, is_small
 from governance.models.base import Ledgered
 from governance.models.documents import Edition
+from governance.privacy.hiding.small_counts import SMALLEST_PUBLIC_COUNT, is_small
 from signpost.database.history import History
 from signpost.dates import format_date
 

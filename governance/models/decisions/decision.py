@@ -13,9 +13,9 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.text import get_text_list
 
-from governance.lib.corrected_fields import CorrectedDateField, CorrectedJSONField
 from governance.models.base import AppendOnly, GovernedQuerySet
 from governance.models.bodies import Body, Membership, Person
+from governance.models.decisions.corrected_fields import CorrectedDateField, CorrectedJSONField
 from governance.models.ledger import LedgerEntry
 from governance.models.meetings import AgendaItem, Minutes
 from governance.models.snapshots import Pin

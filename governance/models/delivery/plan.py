@@ -9,10 +9,10 @@ from django.db.models import Q
 from django.urls import reverse
 from django.utils.text import capfirst
 
-from governance.lib import action_statuses
-from governance.lib.due_dates import DuePeriod, describe_due
 from governance.models.base import GovernedManager, Ledgered, UndiscardedManager
 from governance.models.bodies import Person
+from governance.models.delivery import action_statuses
+from governance.models.delivery.due_dates import DuePeriod, describe_due
 from governance.models.delivery.indicators import Indicator
 from governance.models.documents import Edition
 from governance.privacy.hiding.figures import HidesPrivateFigures, IsReadable

@@ -2,8 +2,8 @@
 
 from django.db import models
 
-from governance.lib.due_dates import DuePeriod, describe_due
 from governance.models.base import AppendOnly
+from governance.models.delivery.due_dates import DuePeriod, describe_due
 from governance.models.delivery.plan import PlanAction
 
 

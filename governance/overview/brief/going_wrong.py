@@ -5,8 +5,8 @@ from django.urls import reverse
 from django.utils.text import capfirst
 
 from governance.indicators.budgets import BudgetLine, BudgetNote
-from governance.lib.action_statuses import STATUSES
 from governance.models import Indicator, SubmittedUpdate
+from governance.models.delivery.action_statuses import STATUSES
 from governance.overview.brief.lines import Group, Line, Section, describe_days_late
 from governance.overview.brief.reader import Reader
 from governance.overview.brief.waits import LONGEST, list_longest_waits

@@ -6,7 +6,7 @@ from datetime import date
 
 from django.utils import timezone
 
-from governance.corrections.approved_text.permissions import list_checkers
+from governance.approvals.text_corrections.permissions import list_checkers
 from governance.documents import approval_status, review_dates
 from governance.documents.admin.page.facts import SharedFacts
 from governance.models import Edition, PriorApproval, TextCorrection

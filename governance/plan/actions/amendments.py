@@ -9,8 +9,8 @@ from governance.core.ledger import chain, corrections
 from governance.core.ledger.actors import Actor
 from governance.documents import approval_status
 from governance.exceptions import ActionError, raise_if_errors
-from governance.lib.due_dates import Due
 from governance.models import Decision, Milestone, PlanAction, PlanAmendment, Priority
+from governance.models.delivery.due_dates import Due
 from governance.plan import selectors, validators
 from governance.plan.actions import content
 from governance.plan.permissions import validate_plan_amender

@@ -5,8 +5,8 @@ from typing import Any
 from governance.core.ledger import chain
 from governance.core.ledger.actors import Actor
 from governance.exceptions import raise_if_errors
-from governance.lib.due_dates import Due
 from governance.models import Measure, PlanAction, PlanYear, Priority
+from governance.models.delivery.due_dates import Due
 from governance.plan import selectors, validators
 from governance.plan.actions import content
 from governance.plan.carry_over import Choices, Copies, Figures, move_into, propose_due

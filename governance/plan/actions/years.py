@@ -11,8 +11,8 @@ from governance.core.ledger import chain
 from governance.core.ledger.actors import Actor
 from governance.documents.actions import editions
 from governance.exceptions import raise_if_errors
-from governance.lib.due_dates import format_due, parse_due
 from governance.models import Body, Document, Edition, Person, PlanAction, PlanYear
+from governance.models.delivery.due_dates import format_due, parse_due
 from governance.plan import selectors, validators
 from governance.plan.actions import carry_over, content
 from governance.plan.carry_over import Choices, propose_choices, propose_plan, strip_years

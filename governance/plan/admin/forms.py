@@ -9,7 +9,6 @@ from django import forms
 from django.utils.html import format_html
 
 from governance.indicators.values import parse_value, to_number
-from governance.lib.due_dates import EXAMPLES, format_due, parse_due
 from governance.models import (
     Ambition,
     Measure,
@@ -19,6 +18,7 @@ from governance.models import (
     Priority,
     ProgressUpdate,
 )
+from governance.models.delivery.due_dates import EXAMPLES, format_due, parse_due
 from governance.plan import listings, validators
 from governance.plan.actions import content
 from governance.plan.rounds.selectors import get_open_round

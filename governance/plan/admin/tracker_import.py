@@ -10,15 +10,15 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 
 from governance.exceptions import raise_if_errors
-from governance.lib import action_statuses
-from governance.lib.csv_export import csv_response
 from governance.models import PlanYear
+from governance.models.delivery import action_statuses
 from governance.plan.imports import actions as tracker_actions
 from governance.plan.imports.columns import LABELS, guess_columns, guess_sheets, open_tracker, validate_columns
 from governance.plan.imports.preview import Preview, Question
 from governance.plan.imports.reader import read_actions
 from governance.ui.base import read_only_view
 from governance.ui.import_view import GovernanceImportView
+from signpost.exports.csv_export import csv_response
 from signpost.forms.text_limits import TextLimitsMixin
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError

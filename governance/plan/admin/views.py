@@ -28,10 +28,10 @@ from governance.plan.permissions import (
     validate_plan_lead,
     validate_unlocked,
 )
+from governance.plan.priority_offers.actions import add_to_plan
+from governance.plan.priority_offers.selectors import list_offers
 from governance.plan.risks.permissions import can_read_risks
 from governance.plan.rounds import selectors as rounds
-from governance.priority_offers.actions import add_to_plan
-from governance.priority_offers.selectors import list_offers
 from governance.ui.base import (
     can_view_governance,
     get_blocking_errors,

@@ -14,8 +14,8 @@ from django.utils import timezone
 from django.utils.text import slugify
 
 from governance.documents import approval_status
-from governance.lib import action_statuses
 from governance.models import PlanAction, PlanYear, ReportingRound
+from governance.models.delivery import action_statuses
 from governance.plan import measures, selectors
 from governance.plan.progress import STANDING_LABELS, STATUS_LABELS, ActionProgress, PriorityProgress
 from governance.plan.risks.selectors import list_round_risks

@@ -4,8 +4,8 @@ from collections import Counter, defaultdict
 from collections.abc import Mapping
 from itertools import combinations
 
-from governance.lib.due_dates import Due, format_due
 from governance.models import PlanAction, PlanYear
+from governance.models.delivery.due_dates import Due, format_due
 from governance.plan import selectors
 from governance.plan.imports import cells
 from governance.plan.imports.cells import match_key, quote, read_timescale, suggest_timescale

@@ -4,9 +4,9 @@ from collections import Counter
 from dataclasses import dataclass
 from datetime import date
 
-from governance.lib.counts import describe_counts
 from governance.models import Outturn, PlanAction, PlanYear
 from governance.plan import measures
+from governance.plan.counts import describe_counts
 from governance.plan.measures import MeasureProgress
 from governance.plan.outturn import selectors
 from governance.plan.progress import ActionProgress

@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from datetime import date
 from functools import cached_property
 
-from governance.lib import action_statuses
 from governance.models import PlanYear, ReportingRound
+from governance.models.delivery import action_statuses
 from governance.plan.lateness import Lateness, count_late
 from governance.plan.measures import MeasureProgress
 from governance.plan.progress import DROPPED, NO_UPDATE, STANDING_LABELS, ActionProgress, PriorityProgress

@@ -12,7 +12,6 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.core.ledger.serializers import subject_of
-from governance.lib import csv_export
 from governance.models import ErasureRequest, LegalHold, Person, RetentionRule
 from governance.privacy import retention, subject_access
 from governance.privacy.actions import dispose, erase
@@ -26,6 +25,7 @@ from governance.ui.base import (
     run_action,
 )
 from governance.ui.record_urls import get_record_url
+from signpost.exports import csv_export
 from signpost.exports.responses import attachment_response
 
 COLUMNS = [field.name for field in fields(subject_access.SearchMatch)]

@@ -3,9 +3,9 @@
 import pytest
 
 from cms.repairs.strategy_priorities import guess_priorities, store_guessed_priorities
+from governance.approvals.text_corrections.actions import accept_correction, send_correction
 from governance.audit import integrity
 from governance.bodies.actions import registers
-from governance.corrections.approved_text.actions import accept_correction, send_correction
 from governance.documents import approval_status
 from governance.documents.priorities import Priority, list_priorities
 from governance.models import Person, Pin, Post, StoredPriority

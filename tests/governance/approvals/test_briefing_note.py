@@ -8,9 +8,9 @@ from django.utils import timezone
 from governance.approvals import selectors
 from governance.approvals.workshops import actions as workshop_actions
 from governance.exceptions import ActionError
-from governance.lib.counts import describe_counts
 from governance.meetings.actions import agenda, papers, private_session, schedule
 from governance.models import Access, BoardReport
+from governance.plan.counts import describe_counts
 from governance.privacy.redaction import report_files
 from governance.privacy.redaction.actions import withhold
 from governance.reports import actions, briefing_note, formats

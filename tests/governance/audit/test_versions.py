@@ -6,16 +6,16 @@ from django.urls import reverse
 from cms.models import StrategyPage
 from governance.approvals import exports as cover_report
 from governance.approvals.actions import default_route
+from governance.approvals.text_corrections import actions as corrections
 from governance.approvals.workshops import actions as workshop_actions
 from governance.audit import integrity, versions
 from governance.core.ledger import visibility
-from governance.corrections.actions import discard
-from governance.corrections.approved_text import actions as corrections
 from governance.decisions.conditions.actions import discharge, send_changes
 from governance.documents import approval_status
 from governance.documents import selectors as document_selectors
 from governance.documents.actions import editions
 from governance.models import Condition
+from governance.overview.discard import actions
 from governance.privacy.actions import erase
 from governance.privacy.hiding.reader import as_the_public
 from governance.privacy.redaction import actions as redaction_actions
@@ -193,4 +193,4 @@ def test_an_unfinished_draft_is_kept_and_can_still_be_discarded(send_board):
     page.save_revision(user=officers.account("editor"), clean=False)
 
     assert complete_workshop(draft, send_board).pin
-    assert discard.validate_draft(edition=draft, by=send_board.lead) == []
+    assert actions.validate_draft(edition=draft, by=send_board.lead) == []

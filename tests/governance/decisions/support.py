@@ -2,7 +2,7 @@
 
 from django.utils import timezone
 
-from governance.meetings.admin.agenda.decision_forms import ItemForms
+from governance.decisions.admin.decision_forms import ItemForms
 from governance.models import Basis, Membership
 from governance.states import Outcome
 from tests.factories.governance import decide_between_meetings

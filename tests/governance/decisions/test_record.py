@@ -10,8 +10,8 @@ from governance.core.files import storage
 from governance.core.ledger import chain
 from governance.decisions.actions import confirm
 from governance.decisions.actions import record as record_actions
+from governance.decisions.admin.decision_forms import ItemForms
 from governance.meetings.actions import agenda, attendance, status
-from governance.meetings.admin.agenda.decision_forms import ItemForms
 from governance.models import (
     AgendaItem,
     Confirmation,

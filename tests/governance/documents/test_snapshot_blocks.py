@@ -15,10 +15,10 @@ from wagtail.images.models import Image
 from wagtail.models import Site
 
 from cms.models import SiteSettings, StrategyPage
+from governance.approvals.text_corrections.preview import preview_correction
 from governance.audit import integrity
 from governance.core.files import images, snapshot_html
 from governance.core.ledger.canonical_json import canonical
-from governance.corrections.approved_text.preview import preview_correction
 from governance.documents import draft_diff, text_diff
 from governance.documents.actions import snapshots
 from governance.exceptions import ActionError

@@ -6,9 +6,9 @@ import pytest
 
 from cms.downloads.presenters import build_outline
 from cms.models import SelfEvaluationPage
+from governance.approvals.text_corrections import actions as corrections
 from governance.audit import integrity
 from governance.bodies.actions.appointments import appoint
-from governance.corrections.approved_text import actions as corrections
 from governance.decisions.conditions.actions import send_changes
 from governance.documents import approval_status, draft_diff, text_diff
 from governance.documents import exports as edition_export

@@ -12,7 +12,6 @@ from governance.decisions.actions import confirm, duty_overrides
 from governance.decisions.actions import record as record_actions
 from governance.documents import approval_status
 from governance.exceptions import ActionError
-from governance.lib import dates
 from governance.meetings import papers as meeting_papers
 from governance.meetings.actions import (
     action_items,
@@ -39,6 +38,7 @@ from governance.models import (
     Seat,
     Submission,
 )
+from governance.rules import dates
 from governance.rules.notice_periods import LONDON
 from governance.states import EditionState, MeetingState, Outcome, SubmissionState
 from signpost.errors import error_codes

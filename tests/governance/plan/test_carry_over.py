@@ -6,11 +6,11 @@ from types import SimpleNamespace
 
 import pytest
 
-from governance.corrections.actions.discard import discard_draft
 from governance.documents import approval_status, draft_diff
 from governance.exceptions import ActionError
-from governance.lib.due_dates import format_due, parse_due
 from governance.models import Measure, PlanYear
+from governance.models.delivery.due_dates import format_due, parse_due
+from governance.overview.discard.actions import discard_draft
 from governance.plan import carry_over, measures, selectors, snapshot
 from governance.plan.actions import content, progress, revisions, years
 from tests.errors import raises_code

@@ -2,7 +2,7 @@ from datetime import date
 
 import pytest
 
-from governance.lib.due_dates import describe_due, format_due, parse_due
+from governance.models.delivery.due_dates import describe_due, format_due, parse_due
 
 PLAN_END = date(2029, 8, 31)
 

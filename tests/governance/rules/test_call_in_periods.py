@@ -7,7 +7,7 @@ from dateutil.relativedelta import relativedelta
 from hypothesis import given
 from hypothesis import strategies as st
 
-from governance.lib.dates import ENGLAND
+from governance.rules.dates import ENGLAND
 from governance.rules.notice_periods import LONDON, call_in_window, response_due
 
 moments = st.datetimes(

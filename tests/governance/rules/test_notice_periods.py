@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from governance.lib.dates import ENGLAND, EVERY_DAY
+from governance.rules.dates import ENGLAND, EVERY_DAY
 from governance.rules.notice_periods import LONDON, ClearDays, Publicity, validate_key_decision_notice
 from signpost.errors import error_codes
 

@@ -6,9 +6,9 @@ from django.contrib.auth.models import Group
 from django.urls import URLPattern, reverse
 
 from governance.approvals.prior_approvals.actions import add_document
+from governance.approvals.text_corrections.actions import send_correction
 from governance.bodies.admin.viewsets import BodyAdmin, PersonAdmin
 from governance.core.files import actions as file_actions
-from governance.corrections.approved_text.actions import send_correction
 from governance.decisions.conditions.actions import send_changes
 from governance.documents.actions.editions import create_document
 from governance.meetings.actions import papers

@@ -11,10 +11,10 @@ from governance.approvals.admin.forms import SubmitPrivatelyForm
 from governance.bodies.actions import registers
 from governance.coproduction.consultations.admin.circulation_forms import NewCirculationForm
 from governance.coproduction.consultations.admin.forms import NewConsultationForm
+from governance.decisions.admin.decision_forms import FormalitiesForm, InterestForm
 from governance.decisions.admin.forms import LinkForm, OverrideForm
 from governance.documents.admin.forms import StartDraftForm
 from governance.meetings.actions.work_programme import refer_item
-from governance.meetings.admin.agenda.decision_forms import FormalitiesForm, InterestForm
 from governance.meetings.admin.work_programme.forms import ReferForm
 from governance.meetings.forward_plan.actions import plan_decision
 from governance.models import Access, Consultation, Membership, Post, Route

@@ -20,7 +20,6 @@ from cms.launch.demo.governance.steps import (
 from governance.approvals.actions import submit
 from governance.bodies.actions import registers
 from governance.core.files.actions import store_file
-from governance.corrections.actions import wording
 from governance.decisions.actions import confirm, meeting_dates
 from governance.decisions.conditions.actions import discharge
 from governance.documents.actions import editions, implications, reviews
@@ -38,6 +37,7 @@ from governance.meetings.minutes.actions import minutes as minutes_actions
 from governance.meetings.minutes.actions import notes as note_actions
 from governance.models import Access, AgendaItem, Body, Condition, Document, Edition, Meeting, Person
 from governance.rules.types import Privacy
+from governance.scrutiny.actions import corrections
 from governance.states import EditionState, MeetingState, Outcome
 from signpost.exports.formats import FORMATS
 from signpost.exports.letterhead import Letterhead
@@ -146,7 +146,7 @@ def _assign_actions(meeting: Meeting, clerk: Person, today: date) -> None:
             agenda_item=strategy, text=text, owner=get_person(owner), owner_title=owner_title, due_on=due_on, by=clerk
         )
     corrected = "Send the draft to the head teachers’ group"
-    wording.correct_action(action=action, text=corrected, reason="It named the wrong group.", by=clerk)
+    corrections.correct_action(action=action, text=corrected, reason="It named the wrong group.", by=clerk)
 
 
 def _add_planned_items(board: Body, clerk: Person, today: date) -> None:

@@ -6,20 +6,12 @@ from datetime import date, timedelta
 
 from cms.launch.demo.dates import weekday
 from cms.launch.demo.governance.steps import BOARD, CABINET, get_body, get_person, hold_scrutiny_meeting, moment
-from governance.corrections.actions import wording
 from governance.decisions.actions import duty_overrides
 from governance.meetings.actions import action_items
-from governance.models import (
-    Condition,
-    ErasureRequest,
-    Meeting,
-    Override,
-    Person,
-    Withholding,
-)
+from governance.models import Condition, ErasureRequest, Meeting, Override, Person, Withholding
 from governance.privacy.actions import erase, rectify
 from governance.privacy.redaction import actions as redaction_actions
-from governance.scrutiny.actions import recommendations
+from governance.scrutiny.actions import corrections, recommendations
 from governance.states import MeetingState
 
 
@@ -68,7 +60,7 @@ def _erase_child_name(meeting: Meeting, clerk: Person, dpo: Person, monitoring: 
         by=clerk,
     )
     corrected = "Ring the family of Kit Fallow about the place at the Saturday club."
-    wording.correct_action(action=action, text=corrected, reason="It named the wrong club.", by=clerk)
+    corrections.correct_action(action=action, text=corrected, reason="It named the wrong club.", by=clerk)
     redaction_actions.withhold(subject=action, part="text", ground=Withholding.Ground.PERSONAL, by=monitoring)
     request = erase.request_erasure(
         subject=action,

@@ -11,7 +11,7 @@ from governance.approvals import selectors
 from governance.approvals.workshops import actions as workshop_actions
 from governance.coproduction.admin.forms import ask_who_took_part
 from governance.models import Body, Route, Workshop
-from governance.priority_offers.selectors import Offer, list_offers
+from governance.plan.priority_offers.selectors import Offer, list_offers
 from governance.ui.base_forms import ActionModelForm, BaseActionForm
 from governance.ui.fields import set_queryset, textarea
 
@@ -59,7 +59,7 @@ class _PrioritiesTextarea(forms.Textarea):
         if not self.offers:
             return field
         context = {"offers": self.offers, "fills": f"id_{name}", "button": "Use these priorities"}
-        return field + render_to_string("governance/admin/priority_offers/_offers.html", context)
+        return field + render_to_string("governance/admin/plan/priority_offers/_offers.html", context)
 
 
 class CompleteWorkshopForm(PlanWorkshopForm):

@@ -14,13 +14,13 @@ from governance.coproduction.consultations import results, selectors
 from governance.coproduction.consultations.actions import comments, consultations
 from governance.coproduction.consultations.admin import forms, held_comments
 from governance.coproduction.sections import section_headings
-from governance.lib.csv_export import csv_response
 from governance.models import Consultation, ConsultationComment, Person
 from governance.privacy.redaction.permissions import redactor_for
 from governance.ui.action_view import GovernanceActionView
 from governance.ui.base import get_blocking_errors, get_current_person, read_only_view, render_admin
 from governance.ui.ledger_views import LedgerViewSet, ViewSetActionView
 from signpost.errors import ErrorDetail
+from signpost.exports.csv_export import csv_response
 from signpost.screens.action_view import Crumb
 
 Status = ConsultationComment.Status

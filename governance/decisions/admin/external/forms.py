@@ -4,9 +4,9 @@ from django import forms
 from django.utils import timezone
 
 from governance.decisions.actions import external
+from governance.decisions.admin.decision_forms import ConditionFormSet, ConditionsMixin
 from governance.decisions.conditions.admin.forms import AgendaItemField
 from governance.meetings.actions import external as external_meetings
-from governance.meetings.admin.agenda.decision_forms import ConditionFormSet, ConditionsMixin
 from governance.meetings.imports import matches
 from governance.meetings.minutes.actions.minutes import get_signed_file_id
 from governance.models import AgendaItem, Body, Decision, Edition, Meeting, Submission

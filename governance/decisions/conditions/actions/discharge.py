@@ -20,9 +20,9 @@ from governance.decisions.conditions import text_changes
 from governance.decisions.conditions.actions import send_changes
 from governance.documents import amendments
 from governance.exceptions import raise_if_errors
-from governance.lib.dates import format_moment
 from governance.models import AgendaItem, Basis, Condition, Decision, KeptFile, Person, Pin
 from governance.rules import attendance, separation_of_duties
+from governance.rules.dates import format_moment
 from governance.rules.types import Mandate, Resolution
 from governance.states import GRANTING, ConditionState, Outcome
 from signpost.errors import ErrorDetail

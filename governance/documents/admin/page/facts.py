@@ -8,8 +8,8 @@ from django.db.models import QuerySet, prefetch_related_objects
 from django.http import HttpRequest
 from django.urls import reverse
 
+from governance.approvals.text_corrections.actions import find_correctable_text
 from governance.core import permissions
-from governance.corrections.approved_text.actions import find_correctable_text
 from governance.documents import draft_diff, implications, renaming
 from governance.documents.actions import snapshots
 from governance.documents.admin.page.loader import FactLoader

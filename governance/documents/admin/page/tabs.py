@@ -6,8 +6,8 @@ from typing import Any
 
 from governance.audit import versions
 from governance.coproduction.admin import tab as coproduction_tab
-from governance.corrections.approved_text import selectors as correction_selectors
 from governance.decisions.admin.external import actions as external_actions
+from governance.documents import corrections as correction_selectors
 from governance.documents import text_diff
 from governance.documents.admin.page.facts import EditionFacts
 from governance.meetings.draft_papers import selectors as draft_papers

@@ -1,6 +1,5 @@
 """Admin actions for the action log."""
 
-from governance.corrections.actions import wording
 from governance.meetings.actions import action_items
 from governance.meetings.admin.action_items.forms import (
     ActionForm,
@@ -9,6 +8,7 @@ from governance.meetings.admin.action_items.forms import (
     HandOverForm,
     ProgressForm,
 )
+from governance.scrutiny.actions import corrections
 from governance.ui.buttons.base import Actions, RecordActionView
 
 
@@ -33,8 +33,8 @@ class CloseActionView(RecordActionView):
 class CorrectActionView(RecordActionView):
     page_title = "Correct"
     form_class = CorrectActionForm
-    action = staticmethod(wording.correct_action)
-    validator = staticmethod(wording.validate_action_correction)
+    action = staticmethod(corrections.correct_action)
+    validator = staticmethod(corrections.validate_action_correction)
     subject = "action"
     success_message = "Correction saved."
     stores_uploads = False

@@ -4,12 +4,11 @@ from typing import Any
 
 from django import forms
 
-from governance.corrections.actions import wording
 from governance.meetings.actions.action_items import CLOSED_STATES
 from governance.meetings.admin.forms import LaterMeetingForm
 from governance.models import Body, MeetingAction, Person
 from governance.privacy.hiding.reader import stored_value
-from governance.scrutiny.actions import recommendations
+from governance.scrutiny.actions import corrections, recommendations
 from governance.scrutiny.admin.forms import RECEIVED_ON_HELP_TEXT, ResponseFieldsMixin
 from governance.ui.base_forms import ActionModelForm, BaseActionForm, BaseCorrectionForm
 from governance.ui.fields import DayInput, selectable_people, set_queryset, textarea
@@ -40,7 +39,7 @@ class CorrectActionForm(ResponseFieldsMixin, BaseCorrectionForm):
     progress = forms.CharField(widget=textarea(2))
 
     def configure(self, about: MeetingAction) -> None:
-        self.fields = {name: self.fields[name] for name in wording.list_correctable_fields(about)}
+        self.fields = {name: self.fields[name] for name in corrections.list_correctable_fields(about)}
         if about.asked_of_id:
             self.fields["text"].label = "Recommendation"
         elif hasattr(about, "scrutiny"):

@@ -1,10 +1,9 @@
 """Admin actions for agenda items."""
 
-from governance.corrections.actions import wording
 from governance.decisions.actions import correct
 from governance.decisions.admin.forms import MakePublicForm
 from governance.meetings.actions import agenda as agenda_actions
-from governance.meetings.actions import private_session
+from governance.meetings.actions import private_session, recommendations
 from governance.meetings.admin.agenda.forms import (
     AmendItemForm,
     CloseItemForm,
@@ -20,8 +19,8 @@ from governance.ui.buttons.base import Actions, RecordActionView
 class CorrectRecommendationView(RecordActionView):
     page_title = "Correct"
     form_class = CorrectRecommendationForm
-    action = staticmethod(wording.correct_recommendation)
-    validator = staticmethod(wording.validate_recommendation_correction)
+    action = staticmethod(recommendations.correct_recommendation)
+    validator = staticmethod(recommendations.validate_recommendation_correction)
     subject = "agenda_item"
     success_message = "Correction saved."
 
@@ -84,8 +83,8 @@ class SummariseItemView(RecordActionView):
 class CorrectSubmissionView(RecordActionView):
     page_title = "Correct"
     form_class = CorrectRecommendationForm
-    action = staticmethod(wording.correct_submission)
-    validator = staticmethod(wording.validate_submission_correction)
+    action = staticmethod(recommendations.correct_submission)
+    validator = staticmethod(recommendations.validate_submission_correction)
     success_message = "Correction saved."
 
 

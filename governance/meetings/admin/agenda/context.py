@@ -10,9 +10,9 @@ from wagtail.admin import messages
 from governance.core import permissions
 from governance.core.permissions import validate_clerk
 from governance.decisions.admin.correction_urls import offer_correction
+from governance.decisions.admin.decision_forms import ItemForms
 from governance.meetings import papers
 from governance.meetings.actions import agenda as agenda_actions
-from governance.meetings.admin.agenda.decision_forms import ItemForms
 from governance.meetings.admin.agenda.panel import ItemActions, ItemPanel
 from governance.meetings.admin.attendance.forms import AttendanceForm
 from governance.meetings.admin.context import (

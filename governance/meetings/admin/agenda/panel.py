@@ -13,12 +13,12 @@ from governance.core.ledger import embargo
 from governance.decisions import follow_up
 from governance.decisions.actions import confirm
 from governance.decisions.actions import record as record_actions
+from governance.decisions.admin.decision_forms import ItemForms
+from governance.decisions.admin.public_heading import preview_heading
 from governance.decisions.conditions import agenda_items
 from governance.documents import text_diff
 from governance.exceptions import ActionError, raise_if_errors
 from governance.meetings.actions import attendance, status
-from governance.meetings.admin.agenda.decision_forms import ItemForms
-from governance.meetings.admin.agenda.public_heading import preview_heading
 from governance.meetings.papers import compare_with_stage_before
 from governance.models import (
     AgendaItem,

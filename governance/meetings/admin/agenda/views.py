@@ -8,10 +8,10 @@ from wagtail.admin import messages
 
 from governance.decisions import sign_off
 from governance.decisions.actions import confirm
+from governance.decisions.admin import public_heading
 from governance.exceptions import ActionError
 from governance.meetings.actions import agenda
 from governance.meetings.admin.agenda import panel as agenda_item_panel
-from governance.meetings.admin.agenda import public_heading
 from governance.meetings.admin.agenda.context import render_item
 from governance.meetings.admin.agenda.forms import AgendaItemForm
 from governance.meetings.admin.attendance.views import save_attendance, update_decisions

@@ -11,13 +11,13 @@ from wagtail.admin import messages
 from governance.audit import timeline
 from governance.decisions.actions.recount import recount_decisions
 from governance.exceptions import ActionError
-from governance.lib.dates import format_moment
 from governance.meetings.actions import attendance
 from governance.meetings.admin.attendance.forms import AttendanceForm, attendance_forms
 from governance.meetings.admin.context import get_meeting, render_meeting
 from governance.models import Attendance, Meeting, Person
 from governance.rules import attendance as attendance_rules
 from governance.rules import quorum
+from governance.rules.dates import format_moment
 from governance.ui.base import action_view, read_only_view
 from governance.ui.meeting_steps import Step, get_step_url
 from signpost.errors import ErrorDetail

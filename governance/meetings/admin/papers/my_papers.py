@@ -19,13 +19,12 @@ from django.views.decorators.http import require_http_methods
 from wagtail.admin.auth import any_permission_required
 
 from governance.core import permissions
-from governance.corrections.actions import wording
 from governance.meetings.actions import action_items
 from governance.meetings.admin.action_items.forms import ProgressForm
 from governance.meetings.volumes import Volume, list_supplements
 from governance.models import CLOSED, Body, Meeting, MeetingAction, Membership, Paper, Person
 from governance.scrutiny import selectors as scrutiny_selectors
-from governance.scrutiny.actions import recommendations
+from governance.scrutiny.actions import corrections, recommendations
 from governance.scrutiny.admin.forms import AnswerRecommendationForm, CorrectResponseForm
 from governance.ui.action_view import GovernanceActionView
 from governance.ui.base import READ_ONLY_MESSAGE, can_view_governance, get_current_person, render_admin, run_action
@@ -81,7 +80,7 @@ def own_papers(request: HttpRequest) -> HttpResponseBase:
 class CorrectResponseView(GovernanceActionView):
     subject = "action"
     form_class = CorrectResponseForm
-    action = staticmethod(wording.correct_action)
+    action = staticmethod(corrections.correct_action)
     page_title = "Correct"
     button = CorrectResponseForm.button
     success_message = "Correction saved."

@@ -9,8 +9,8 @@ from django import forms
 
 from governance.indicators.series import Point
 from governance.indicators.values import to_number
-from governance.lib.due_dates import format_due, parse_due
 from governance.models import Measure, PlanYear, Risk
+from governance.models.delivery.due_dates import format_due, parse_due
 from governance.plan import carry_over, selectors, validators
 from governance.plan.admin.plan_forms import StartPlanForm
 from governance.plan.admin.table.rows import ActionRow, load_rows

@@ -7,8 +7,8 @@ from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from wagtail.admin import messages
 
-from governance.lib.due_dates import EXAMPLES
 from governance.models import PlanYear
+from governance.models.delivery.due_dates import EXAMPLES
 from governance.plan import selectors
 from governance.plan.actions import carry_over, revisions, years
 from governance.plan.admin.navigation import crumbs_to, detail_url, get_next_plan_label

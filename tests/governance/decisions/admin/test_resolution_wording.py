@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from governance.decisions.actions import delegated
 from governance.decisions.admin.correction_forms import CorrectDecisionForm
-from governance.meetings.admin.agenda.decision_forms import DecisionForm
+from governance.decisions.admin.decision_forms import DecisionForm
 from governance.models import AgendaItem, Basis, Decision
 from governance.rules.types import Mandate, Resolution
 from governance.states import RESOLVABLE, Outcome

@@ -5,7 +5,6 @@ from dataclasses import replace
 import pytest
 
 from governance.core.files.actions import store_file
-from governance.corrections.actions.wording import correct_action
 from governance.decisions.actions import meeting_dates
 from governance.meetings.actions.action_items import assign_action
 from governance.meetings.minutes.actions.minutes import publish_minutes, sign_minutes
@@ -13,6 +12,7 @@ from governance.meetings.minutes.actions.notes import write_notes
 from governance.meetings.minutes.exports import minutes as printed
 from governance.meetings.minutes.exports.signed_diff import get_differences
 from governance.models import Seat
+from governance.scrutiny.actions.corrections import correct_action
 from governance.states import Outcome
 from signpost.exports import to_docx
 from signpost.exports.letterhead import get_letterhead

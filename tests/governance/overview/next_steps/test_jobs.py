@@ -11,9 +11,9 @@ from django.utils import timezone
 from governance import bootstrap
 from governance.approvals.actions import default_route
 from governance.approvals.prior_approvals import actions as uploads
+from governance.approvals.text_corrections import actions as corrections
 from governance.approvals.workshops import actions as workshop_actions
 from governance.core.files.actions import store_file
-from governance.corrections.approved_text import actions as corrections
 from governance.decisions.actions import amend, publish, queries
 from governance.decisions.actions.external import record_external_decision
 from governance.decisions.conditions.actions import send_changes

@@ -8,8 +8,8 @@ from django.urls import reverse
 from governance.audit import integrity
 from governance.bodies.actions import appointments, memberships, registers
 from governance.core.ledger import chain
-from governance.handover.selectors import list_responsibilities
 from governance.models import Person, Post, Risk, Seat, SubmittedUpdate
+from governance.overview.handover.selectors import list_responsibilities
 from governance.plan.actions import revisions, years
 from governance.plan.rounds.actions import review, rounds
 from governance.privacy import subject_access

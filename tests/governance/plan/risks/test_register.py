@@ -5,10 +5,10 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.corrections.actions.discard import discard_draft
 from governance.exceptions import ActionError
-from governance.handover.actions import hand_over
 from governance.models import Risk
+from governance.overview.discard.actions import discard_draft
+from governance.overview.handover.actions import hand_over
 from governance.plan import selectors as plans
 from governance.plan.actions import revisions, years
 from governance.plan.risks import actions

@@ -9,15 +9,14 @@ from django.utils import timezone
 
 from cms.repairs.erasures import request_missed_versions
 from governance.approvals.actions import historic
+from governance.approvals.text_corrections import actions as text_actions
 from governance.audit import integrity
 from governance.core.files import actions as file_actions
 from governance.core.ledger import visibility
-from governance.corrections.actions import wording
-from governance.corrections.approved_text import actions as text_actions
 from governance.decisions.actions import correct, meeting_dates, publish
 from governance.documents import approval_status
 from governance.exceptions import ActionError
-from governance.meetings.actions import action_items, agenda, papers, status
+from governance.meetings.actions import action_items, agenda, papers, recommendations, status
 from governance.meetings.minutes.actions import minutes
 from governance.models import ErasureRequest, LedgerEntry, Post, Withholding
 from governance.plan.actions import amendments, content, revisions
@@ -25,6 +24,7 @@ from governance.privacy.actions import dispose, erase
 from governance.privacy.erasure import scope as erasure_scope
 from governance.privacy.redaction import actions as redaction_actions
 from governance.privacy.subject_access import search_by_name
+from governance.scrutiny.actions import corrections
 from governance.scrutiny.call_in import actions as call_in_actions
 from governance.states import Outcome
 from governance.ui.base_forms import OLD_WORDING_STAYS
@@ -156,14 +156,16 @@ def paper(board):
 
 def meeting_action(board):
     action = action_items.assign_action(agenda_item=making.item(board), text=TYPO, owner_title="Head", by=board.clerk)
-    return [wording.correct_action(action=action, text=FIXED, reason=REASON, by=board.clerk)]
+    return [corrections.correct_action(action=action, text=FIXED, reason=REASON, by=board.clerk)]
 
 
 def agenda_item(board):
     meeting = making.item(board, held=False).meeting
     item = agenda.list_item(meeting=meeting, title="Transport", recommendation=TYPO, by=board.clerk)
     status.hold_meeting(meeting=meeting, by=board.clerk)
-    return [wording.correct_recommendation(agenda_item=item, recommendation=FIXED, reason=REASON, by=board.clerk)]
+    return [
+        recommendations.correct_recommendation(agenda_item=item, recommendation=FIXED, reason=REASON, by=board.clerk)
+    ]
 
 
 def meeting_venue(board):

@@ -14,14 +14,13 @@ from cms.weekly_email.actions import send_weekly_emails
 from governance.audit import integrity
 from governance.bodies.actions import appointments, memberships, registers, terms
 from governance.core.ledger import visibility
-from governance.corrections.actions import wording
 from governance.exceptions import ActionError
 from governance.meetings.actions import external, private_session
 from governance.models import Access, Body, ErasureRequest, KeptFile, LegalKind, Post, Seat, Withholding
 from governance.privacy.erasure import plan as erasure_plan
 from governance.privacy.redaction import actions as redaction_actions
 from governance.rules import notice_periods
-from governance.scrutiny.actions import recommendations
+from governance.scrutiny.actions import corrections, recommendations
 from governance.scrutiny.admin.forms import ResponseForm
 from signpost.errors import error_codes
 from signpost.hidden_content.forms import TICK
@@ -159,7 +158,7 @@ def test_officer_records_a_recommendation_of_a_board_that_another_team_runs(coun
     assert "Add a bus." in sent[council.member.user.email]
     assert reverse("governance_admin:own-papers") in sent[council.member.user.email]
     assert item.meeting not in [task.subject for task in todo.get_tasks(council.officer)]
-    wording.correct_action(action=item.actions.get(), text="Add two.", reason="Misheard.", by=council.officer)
+    corrections.correct_action(action=item.actions.get(), text="Add two.", reason="Misheard.", by=council.officer)
 
 
 def test_form_checks_the_outcome_and_the_file(council):
@@ -273,7 +272,7 @@ def test_only_the_boards_officers_make_or_correct_a_recommendation(council):
     assert error_codes(recommendations.validate_recommendation(agenda_item=council.item, by=by)) == [
         "not_board_officer"
     ]
-    assert error_codes(wording.validate_action_correction(action=council.action, by=by)) == ["not_board_officer"]
+    assert error_codes(corrections.validate_action_correction(action=council.action, by=by)) == ["not_board_officer"]
 
 
 def test_addressee_and_date_received_can_be_corrected(council, emails_of):
@@ -296,7 +295,7 @@ def test_addressee_and_date_received_can_be_corrected(council, emails_of):
 def test_corrected_request_must_fit_the_record(council):
     def get_codes(by=council.officer, **values):
         with pytest.raises(ActionError) as refused:
-            wording.correct_action(action=council.action, reason="A slip.", by=by, **values)
+            corrections.correct_action(action=council.action, reason="A slip.", by=by, **values)
         return refused.value.codes
 
     today = timezone.localdate()
@@ -306,4 +305,4 @@ def test_corrected_request_must_fit_the_record(council):
     answered = respond(council, answered_on=yesterday, attachment=None)
     assert get_codes(received_on=today) == ["received_after_response"]
     assert get_codes(by=council.member, received_on=yesterday) == ["response_only"]
-    assert "asked_of" not in wording.list_correctable_fields(answered)
+    assert "asked_of" not in corrections.list_correctable_fields(answered)

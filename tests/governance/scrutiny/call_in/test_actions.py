@@ -16,12 +16,12 @@ from governance.core.ledger import chain
 from governance.core.ledger.actors import Command
 from governance.decisions import follow_up
 from governance.decisions.actions import amend, publish
+from governance.decisions.admin.decision_forms import ItemForms
 from governance.documents import approval_status
 from governance.documents import selectors as document_selectors
 from governance.documents.actions import editions
 from governance.exceptions import ActionError
 from governance.meetings.actions import schedule
-from governance.meetings.admin.agenda.decision_forms import ItemForms
 from governance.models import Decision, Document, LegalKind, Meeting, Membership, Route, RouteStage, Seat, Terms
 from governance.rules import effective_dates
 from governance.rules.notice_periods import LONDON

@@ -17,8 +17,8 @@ from cms.launch.demo.governance.steps import BOARD, COMMAND, get_body, get_perso
 from governance.bodies.actions import registers
 from governance.documents.actions import reviews
 from governance.indicators.periods import Period, list_periods
-from governance.lib.due_dates import format_due, parse_due
 from governance.models import Edition, Person, PlanAction, PlanYear, Priority, ReportingRound
+from governance.models.delivery.due_dates import format_due, parse_due
 from governance.plan.actions import amendments, content, years
 from governance.plan.rounds.actions import review, rounds, updates
 from signpost.dates import months_after

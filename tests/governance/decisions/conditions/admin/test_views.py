@@ -10,12 +10,12 @@ from docx import Document as WordDocument
 
 from governance.audit import integrity
 from governance.decisions.actions import amend, confirm, correct
+from governance.decisions.admin.decision_forms import ConditionForm
 from governance.decisions.conditions import text_changes
 from governance.decisions.conditions.actions import discharge, send_changes
 from governance.decisions.conditions.delegates import actions as delegate_actions
 from governance.decisions.confirmation_summary import build_summary
 from governance.documents import draft_diff
-from governance.meetings.admin.agenda.decision_forms import ConditionForm
 from governance.models import Condition, Decision, Post
 from governance.plan.actions import content
 from governance.privacy.redaction.actions import withhold

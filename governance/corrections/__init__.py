@@ -1,1 +1,0 @@
-"""Correct wording, including that of an approved text, and discard records that were made by accident."""

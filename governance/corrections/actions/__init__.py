@@ -1,1 +1,0 @@
-"""Functions that correct or discard a record."""

@@ -1,1 +1,0 @@
-"""Admin screens that discard a record made by accident."""

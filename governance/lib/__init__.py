@@ -1,1 +1,0 @@
-"""Helpers that use no models."""
