@@ -13,10 +13,10 @@ from cms.translations.selectors import public_translations
 from governance.models import Decision
 from governance.overview.public import has_content
 from localoffer.listings.sessions import has_sessions
+from localoffer.listings.waits import has_waiting_times
 from localoffer.models import Service
 from localoffer.places_to_go.selectors import has_places
 from localoffer.schools.selectors import has_schools
-from localoffer.waiting_times.selectors import has_waiting_times
 from signpost.caching.page_tree import private_pages_q
 
 URLS_PER_PAGE = 500

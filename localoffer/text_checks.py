@@ -13,7 +13,7 @@ from django.core.cache import caches
 from django.db.models import Max, Q
 from django.utils import timezone
 
-from localoffer.imports.access.selectors import find_unchecked_listings
+from localoffer.listings.access.selectors import find_unchecked_listings
 from localoffer.listings.link_checker import listings_with_broken_links
 from localoffer.listings.loading import load_with_parts
 from localoffer.models import ChangedListing, Service, WebLink

@@ -46,8 +46,10 @@ RUN_ON_POSTGRESQL = (
     "tests/localoffer/feedback/",
     "tests/localoffer/guides/test_importer.py",
     "tests/localoffer/imports/",
+    "tests/localoffer/listings/access/",
     "tests/localoffer/listings/test_loading.py",
     "tests/localoffer/providers/",
+    "tests/localoffer/schools/imports/",
     # Queries that rely on text matching, ordering, JSON or aggregation.
     "tests/cms/integrations/test_erasure_properties.py",
     "tests/cms/integrations/test_personal_data.py",

@@ -11,7 +11,7 @@ from benchmarks.support.demo_site import ROOT
 from search.models import Postcode
 
 UNTIDY_DIRECTORY = ROOT / "tests/localoffer/data/messy_directory/table.csv"
-SCHOOLS = ROOT / "tests/localoffer/imports/schools/invented-schools.csv"
+SCHOOLS = ROOT / "tests/localoffer/schools/imports/invented-schools.csv"
 VOCABULARY = "children families support schools health plan review early needs the and will with for local"
 
 _random = random.Random(1)

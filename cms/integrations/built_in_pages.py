@@ -8,11 +8,11 @@ from django.urls import reverse
 
 from governance.overview.public import has_content
 from localoffer.listings.sessions import has_sessions
+from localoffer.listings.waits import has_waiting_times
 from localoffer.places_to_go.links import get_places_url
 from localoffer.places_to_go.selectors import has_places
 from localoffer.schools.selectors import has_schools
 from localoffer.topics.availability import has_annual_reports, has_listings
-from localoffer.waiting_times.selectors import has_waiting_times
 from search import registry
 from search.backends import embedded_engine
 from search.documents import NAMES, PAGE, SearchDocument

@@ -9,11 +9,10 @@ from datetime import time
 from typing import NamedTuple
 
 from cms.repairs.once import run_once
-from localoffer.imports.diff import field_values
-from localoffer.imports.formats.table.entry import get_unpublished_cells
 from localoffer.imports.formats.unsure import mark_unsure
 from localoffer.imports.types import Values
-from localoffer.listings.provenance import IMPORTED, get_manually_edited_fields
+from localoffer.listings.diff import field_values
+from localoffer.listings.provenance import IMPORTED, get_manually_edited_fields, get_unpublished_cells
 from localoffer.models import Schedule, Service, Way
 from localoffer.models.services.time_checks import serialize_session
 from localoffer.schedules.descriptions import describe_pattern, one_off_day

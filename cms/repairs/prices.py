@@ -7,8 +7,8 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from cms.repairs.once import run_once
-from localoffer.imports.writer.undo_log import Created, Removed, serialize_values
 from localoffer.lib.values.prices import is_price, read_price
+from localoffer.listings.edits.undo_log import Created, Removed, serialize_values
 from localoffer.models import CostOption, Outcome, PatchRow, PlanRow, Service
 
 _HISTORY_FIELDS = ("history_date", "history_user_id", "history_change_reason")

@@ -5,7 +5,7 @@ from typing import Any
 from django.db.models import QuerySet
 
 from cms.repairs.once import run_once
-from localoffer.imports.writer.undo_log import serialize_values
+from localoffer.listings.edits.undo_log import serialize_values
 from localoffer.models import PlanRow, Schedule
 from localoffer.schedules.details import NO_DETAILS
 from localoffer.schedules.session_notes import TEXT_FIELDS, extract_details

@@ -6,10 +6,10 @@ from typing import Any
 from django.db.models import QuerySet
 
 from cms.repairs.once import run_once
-from localoffer.imports.writer.undo_log import Removed, parse_values, serialize_values
 from localoffer.lib.formatting import format_price
 from localoffer.lib.values.prices import is_whole_price, parse_price, separate_amount, split_price, states_price
 from localoffer.listings.change_log import record_changes
+from localoffer.listings.edits.undo_log import Removed, parse_values, serialize_values
 from localoffer.models import CostOption, Flag, Outcome, PatchRow, PlanRow, RowState, Schedule, Service
 from localoffer.reviews.actions.flag import flag
 from localoffer.schedules.details import SessionDetails, get_details, list_costs, only_repeats_costs

@@ -36,6 +36,7 @@ from localoffer.cards.listings import present_related
 from localoffer.feedback.selectors import get_latest_change
 from localoffer.listings.related import get_listings_for_guide
 from localoffer.listings.sessions import has_sessions
+from localoffer.listings.waits import has_waiting_times
 from localoffer.places_to_go.links import get_places_url
 from localoffer.places_to_go.selectors import has_places
 from localoffer.reviews.guides.selectors import get_public_check
@@ -49,7 +50,6 @@ from localoffer.taxonomy.listed_pages import get_listed_pages
 from localoffer.topics import availability, young_people
 from localoffer.topics import selectors as topic_selectors
 from localoffer.waiting_times.guides import add_local_waits
-from localoffer.waiting_times.selectors import has_waiting_times
 from search.languages.interpreter import get_interpreter_line
 from signpost.blocks import contents
 from signpost.blocks.links import remove_dead_links

@@ -17,10 +17,10 @@ from cms.news.selectors import find_index
 from governance.documents.pages import GovernedPage
 from governance.overview.public import has_content
 from localoffer.listings.sessions import has_sessions
+from localoffer.listings.waits import has_waiting_times
 from localoffer.places_to_go.links import get_places_url
 from localoffer.places_to_go.selectors import has_places
 from localoffer.topics.selectors import get_filled_sections
-from localoffer.waiting_times.selectors import has_waiting_times
 from signpost import settable_clock
 from signpost.caching.dependencies import depend_on_result
 from signpost.caching.lookups import cache_until_changed

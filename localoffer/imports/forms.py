@@ -10,9 +10,9 @@ from localoffer.imports.formats import csv_table
 from localoffer.imports.formats.table.columns import FIELDS, KEEP, SKIP
 from localoffer.imports.formats.table.mapping import find_respondent_columns, guess_mapping
 from localoffer.imports.formats.table.yes_no import find_unanswered, is_yes_or_no
-from localoffer.imports.schools.columns import REQUIRED, find_missing
 from localoffer.models import Source
 from localoffer.models.imports import EDITS_SOURCE, SCHOOLS_SOURCE
+from localoffer.schools.imports.columns import REQUIRED, find_missing
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.uploads import FileSizeValidator

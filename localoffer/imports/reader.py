@@ -13,12 +13,12 @@ from localoffer.imports.formats.sanitize import sanitize_json
 from localoffer.imports.formats.stated_dates import apply_stated_dates
 from localoffer.imports.formats.table.services import TableRow
 from localoffer.imports.formats.warnings import ImportWarnings
-from localoffer.imports.schools import mapper as school_mapper
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing
 from localoffer.imports.values.text import collapse_whitespace
 from localoffer.imports.writer.time_answers import is_answered
 from localoffer.models.imports import SCHOOLS_SOURCE
+from localoffer.schools.imports import mapper as school_mapper
 from signpost.transactions import batched
 
 BATCH_SIZE = 250

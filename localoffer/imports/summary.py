@@ -3,12 +3,12 @@
 from collections.abc import Iterator
 from datetime import date
 
-from localoffer.imports.diff import field_label, format_rows, format_value
 from localoffer.imports.types import Listing, PlaceRow, Values
 from localoffer.imports.writer.stated_price import get_stated_price
 from localoffer.lib.formatting import format_age_range
 from localoffer.listing_fields import FIELDS
 from localoffer.listings.cards import format_times
+from localoffer.listings.diff import field_label, format_rows, format_value
 from localoffer.models import CostOption, Schedule, School, Status
 from localoffer.models.locations import get_postcode_error
 from localoffer.schedules.session_notes import get_full_description

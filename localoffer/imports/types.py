@@ -1,12 +1,11 @@
 """The format-independent, unsaved representation of an imported listing."""
 
-import hashlib
-import json
 from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
 from uuid import UUID
 
+from localoffer.lib.tokens import digest
 from localoffer.schedules.session_notes import embed_details
 from localoffer.schedules.yearly_limits import LIMIT_FIELDS
 from localoffer.suggestions.types import Suggestion
@@ -22,8 +21,6 @@ OLD_URLS_KEY = "old web addresses"
 PLACE_KEY = "is a place to go"
 # Where a table's row says that an unmapped column may forbid publishing it.
 WITHHELD_KEY = "is withheld"
-# Reused, because an import hashes every field of every listing.
-_JSON = json.JSONEncoder(sort_keys=True, default=str, ensure_ascii=False)
 
 
 @dataclass(slots=True)
@@ -129,10 +126,6 @@ def _as_published(parts: dict[str, list[Values]]) -> dict[str, list[Values]]:
     if "schedules" not in parts:
         return parts
     return parts | {"schedules": [embed_details(_drop_unstated(schedule)) for schedule in parts["schedules"]]}
-
-
-def digest(value: Any) -> str:
-    return hashlib.blake2b(_JSON.encode(value).encode("utf-8", "replace"), digest_size=6).hexdigest()
 
 
 def _drop_unstated(schedule: Values) -> Values:

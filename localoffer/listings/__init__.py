@@ -1,1 +1,1 @@
-"""A listing's public page, cards, dates, freshness and change log."""
+"""A listing’s public page, editing screens, bulk changes, access checks, dates and freshness."""

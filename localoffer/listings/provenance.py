@@ -1,7 +1,8 @@
 """Field provenance: use the history to tell values entered by a person from imported ones."""
 
+import re
 from collections import defaultdict
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from typing import Any
 
 from django.db import models
@@ -26,6 +27,8 @@ _ERASED_FIELD = f"{ERASED_REASON} from "
 # Marks a whole relation (schedules, prices and so on) as edited by a person.
 WHOLE = "*"
 EMPTY_VALUES: tuple[Any, ...] = (None, "", [], {})
+COLUMN_SUFFIX = " (column)"
+NOTES_HEADING = re.compile(r"note|comment", re.IGNORECASE)
 
 
 def import_change_reason(act: str, source: str, plan: int) -> str:
@@ -120,3 +123,8 @@ def _is_by_person(change_reason: str, user_id: int | None) -> bool:
     if change_reason.startswith(BY_PROVIDER):
         return True
     return user_id is not None and not change_reason.startswith((IMPORTED, UNDONE))
+
+
+def get_unpublished_cells(extra: Mapping[str, Any]) -> dict[str, str]:
+    """Return the cells of unpublished columns that `extra` holds, keyed by the table's own headings."""
+    return {key.removesuffix(COLUMN_SUFFIX): cell for key, cell in extra.items() if key.endswith(COLUMN_SUFFIX)}

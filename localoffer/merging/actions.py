@@ -8,7 +8,7 @@ from django.db import transaction
 from django.db.models import Q
 
 from localoffer.exceptions import ActionError
-from localoffer.imports.writer.undo_log import Changed, Created, Removed, parse_values, serialize_values
+from localoffer.listings.edits.undo_log import Changed, Created, Removed, parse_values, serialize_values
 from localoffer.merging.matching import (
     get_confidential_venues,
     get_match_key,

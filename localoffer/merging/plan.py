@@ -5,9 +5,9 @@ Details are copied, not moved, which keeps each listing's versions whole.
 
 from typing import Any
 
-from localoffer.imports.diff import field_values
 from localoffer.lib.values.prices import is_price, states_price
 from localoffer.listing_fields import FIELDS
+from localoffer.listings.diff import field_values
 from localoffer.listings.presenters.wording import is_about_danger
 from localoffer.listings.provenance import EMPTY_VALUES
 from localoffer.merging.matching import get_match_key, get_rows, is_same_session, is_same_venue

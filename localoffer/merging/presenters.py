@@ -3,8 +3,8 @@
 from dataclasses import dataclass, field
 from typing import Any
 
-from localoffer.imports.diff import describe_session, field_label, field_values, format_rows, format_value
 from localoffer.listing_fields import FIELDS
+from localoffer.listings.diff import describe_session, field_label, field_values, format_rows, format_value
 from localoffer.merging.matching import get_rows
 from localoffer.merging.plan import UNANSWERED, MergePlan, get_accesses
 from localoffer.models import Contact, CostOption, Schedule, Service, ServiceAnswer, ServiceAtLocation

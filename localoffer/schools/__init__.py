@@ -1,1 +1,1 @@
-"""The schools finder, and the count of specialist places."""
+"""The schools finder, its import, and the count of specialist places."""

@@ -4,7 +4,7 @@ from typing import Any
 
 from django import template
 
-from localoffer.imports.admin.queues import QUEUES
+from localoffer.listings.admin.queues import QUEUES
 
 register = template.Library()
 

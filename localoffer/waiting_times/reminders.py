@@ -4,7 +4,7 @@ from datetime import date, timedelta
 
 from django.db.models import Q
 
-from localoffer.waiting_times.selectors import get_waiting_time_services
+from localoffer.listings.waits import get_waiting_time_services
 
 _CHECK_EVERY = timedelta(weeks=13)
 

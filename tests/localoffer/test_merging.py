@@ -15,11 +15,11 @@ from localoffer.exceptions import ActionError
 from localoffer.imports.actions.plan import is_empty
 from localoffer.imports.actions.run import import_services
 from localoffer.imports.actions.undo import undo as undo_import
-from localoffer.imports.diff import Difference
-from localoffer.imports.edits.spreadsheet import apply_rows
 from localoffer.imports.formats import csv_table
 from localoffer.imports.sources import rows
 from localoffer.listings.actions.suspend import suspend
+from localoffer.listings.diff import Difference
+from localoffer.listings.imports.spreadsheet import apply_rows
 from localoffer.merging.actions import merge, undo
 from localoffer.models import (
     Comment,

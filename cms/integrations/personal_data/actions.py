@@ -27,7 +27,7 @@ from governance.privacy.erasure.mentions import Mention, build_name_matchers
 from governance.privacy.erasure.occurrences import Occurrence
 from governance.privacy.subject_access import find_people
 from localoffer.feedback.actions import submit
-from localoffer.imports.actions.consent import record_consent_changes
+from localoffer.listings.edits.consent import record_consent_changes
 from localoffer.models import Comment, Service
 from signpost.errors import ErrorDetail
 

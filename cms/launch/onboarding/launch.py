@@ -15,7 +15,7 @@ from cms.starter.permissions import can_manage as can_manage_pages
 from cms.starter.selectors import Progress
 from localoffer.coverage.selectors import REPORT_ROWS, STATEMENT_ROWS, CoverageStatus, get_checklist, get_outlines
 from localoffer.imports.admin.check_times.clubs import find_clubs
-from localoffer.imports.admin.queues import ACCESS
+from localoffer.listings.admin.queues import ACCESS
 from localoffer.models import GuidePage, ReviewSettings, Service
 from localoffer.reviews.first_checks import get_first_checks
 from localoffer.schedules.unsure import count_unsure_listings

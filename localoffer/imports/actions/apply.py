@@ -12,9 +12,7 @@ from django.db import DataError, IntegrityError, transaction
 from django.utils import timezone
 
 from localoffer.exceptions import ActionError
-from localoffer.imports.actions.consent import record_consent
 from localoffer.imports.actions.plan import delete_upload
-from localoffer.imports.edits import spreadsheet
 from localoffer.imports.exceptions import InvalidRowError
 from localoffer.imports.preview.categories import save_mappings
 from localoffer.imports.reader import parse_listing
@@ -28,8 +26,10 @@ from localoffer.imports.writer.privacy import (
     hide_confidential_addresses,
 )
 from localoffer.imports.writer.results import UNCHANGED, ComparisonResult, ReviewChoices
-from localoffer.imports.writer.undo_log import Changed, Created
 from localoffer.listings.change_log import record_changes
+from localoffer.listings.edits.consent import record_consent
+from localoffer.listings.edits.undo_log import Changed, Created
+from localoffer.listings.imports import spreadsheet
 from localoffer.listings.provenance import IMPORTED, import_change_reason
 from localoffer.models import (
     Choice,

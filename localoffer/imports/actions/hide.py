@@ -2,9 +2,10 @@
 
 from datetime import date
 
-from localoffer.imports.types import HIDDEN_ADDRESSES, VISIBLE_TO, digest
+from localoffer.imports.types import HIDDEN_ADDRESSES, VISIBLE_TO
 from localoffer.imports.writer.batch import Batch
 from localoffer.imports.writer.privacy import hide_confidential_addresses
+from localoffer.lib.tokens import digest
 from localoffer.listings.change_log import record_changes
 from localoffer.listings.provenance import IMPORTED
 from localoffer.models import Service, SourceRecord, Status

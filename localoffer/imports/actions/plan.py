@@ -15,9 +15,7 @@ from django.utils import timezone
 
 from localoffer.exceptions import ActionError
 from localoffer.imports.actions.hide import hide_before_review
-from localoffer.imports.diff import format_value
 from localoffer.imports.duplicates import DuplicateFinder, is_near_certain
-from localoffer.imports.edits.spreadsheet import read_spreadsheet
 from localoffer.imports.exceptions import InvalidRowError
 from localoffer.imports.feeds.client import FeedClient
 from localoffer.imports.formats import csv_table, outpost_csv
@@ -34,6 +32,8 @@ from localoffer.imports.types import Listing
 from localoffer.imports.values.text import collapse_whitespace
 from localoffer.imports.writer.batch import Batch
 from localoffer.imports.writer.results import ComparisonResult
+from localoffer.listings.diff import format_value
+from localoffer.listings.imports.spreadsheet import read_spreadsheet
 from localoffer.models import Choice, ImportPlan, Outcome, PlanRow, PlanState, Rhythm, RowKind, Source, SourceRecord
 from localoffer.models.imports import SCHOOLS_SOURCE
 from localoffer.suggestions.suggester import Suggester

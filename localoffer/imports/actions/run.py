@@ -11,7 +11,6 @@ from typing import Any
 from django.db import DataError, IntegrityError
 from django.utils import timezone
 
-from localoffer.imports.actions.consent import contacts_without_consent
 from localoffer.imports.actions.plan import build_error_row, build_gone_row, build_plan_row
 from localoffer.imports.duplicates import DuplicateFinder
 from localoffer.imports.exceptions import InvalidRowError
@@ -23,8 +22,9 @@ from localoffer.imports.types import Listing
 from localoffer.imports.values.text import collapse_whitespace
 from localoffer.imports.writer.batch import LISTINGS_PER_TRANSACTION, Batch
 from localoffer.imports.writer.results import ADDED, CHANGED, UNCHANGED
-from localoffer.imports.writer.undo_log import Changed
 from localoffer.listings.change_log import record_changes
+from localoffer.listings.edits.consent import contacts_without_consent
+from localoffer.listings.edits.undo_log import Changed
 from localoffer.listings.provenance import IMPORTED, import_change_reason
 from localoffer.models import ImportPlan, Outcome, PlanRow, PlanState, Source, SourceRecord
 from localoffer.reviews.actions.date_conflicts import withdraw_date_flags

@@ -17,13 +17,11 @@ from localoffer.imports.actions.plan import (
     store_remote_csv,
 )
 from localoffer.imports.admin.base import ImportActionView, get_plan_url
-from localoffer.imports.edits.actions import create_edit_plan
 from localoffer.imports.feeds.client import FeedClient
 from localoffer.imports.formats import csv_table
 from localoffer.imports.formats.table.mapping import find_full_mapping
 from localoffer.imports.forms import ColumnsForm, EditedSpreadsheetForm, NewImportForm
-from localoffer.imports.schools.actions import plan_school_import
-from localoffer.imports.schools.forms import SchoolImportForm
+from localoffer.listings.edits.actions import create_edit_plan
 from localoffer.models import ImportPlan, PlanState, Source
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.tables.reader import open_table
@@ -76,17 +74,6 @@ class EditedSpreadsheetView(ImportActionView):
 
     def run(self, **values: Any) -> str:
         return _load_edited_spreadsheet(self, values["file"])
-
-
-class SchoolImportView(ImportActionView):
-    form_class = SchoolImportForm
-    template_name = "localoffer/admin/imports/schools.html"
-    page_title = "Import schools"
-    button = "Preview import"
-
-    def run(self, **values: Any) -> str:
-        plan = plan_school_import(extract=values["extract"], is_complete=values["is_complete"], by=self.by)
-        return get_plan_url(plan)
 
 
 class ColumnsView(ImportActionView):

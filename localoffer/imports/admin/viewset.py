@@ -10,9 +10,10 @@ from wagtail.admin.widgets.button import HeaderButton
 
 from localoffer.imports.admin.confirm import ApplyView, AskAgainView, DiscardView, UndoView
 from localoffer.imports.admin.preview import PlanView
-from localoffer.imports.admin.queues import INDEX_TITLE, TIMES
-from localoffer.imports.admin.upload import ColumnsView, EditedSpreadsheetView, NewImportView, SchoolImportView
+from localoffer.imports.admin.upload import ColumnsView, EditedSpreadsheetView, NewImportView
+from localoffer.listings.admin.queues import INDEX_TITLE, TIMES
 from localoffer.models import ImportPlan
+from localoffer.schools.admin import SchoolImportView
 from localoffer.ui.views import WorkListViewSet, WorkTitleColumn, can_open
 
 

@@ -15,7 +15,7 @@ from localoffer.imports.formats import outpost_csv
 from localoffer.imports.formats.table.columns import CODES, KEEP, KNOWN_HEADINGS, SKIP, VISIBILITY
 from localoffer.imports.formats.table.dates import find_dates, parse_full_dates, put_days_first
 from localoffer.imports.formats.table.earlier_ids import EarlierIds
-from localoffer.imports.formats.table.entry import COLUMN_SUFFIX, Cells, Entry
+from localoffer.imports.formats.table.entry import Cells, Entry
 from localoffer.imports.formats.table.mapping import (
     find_name_columns,
     find_respondent_columns,
@@ -27,7 +27,8 @@ from localoffer.imports.formats.table.venues import Address, choose_venues, set_
 from localoffer.imports.formats.table.workbook import EntryReader, build_visible_services
 from localoffer.imports.formats.table.yes_no import UnansweredColumns, find_unanswered
 from localoffer.imports.formats.warnings import ignore, report_stored, warn
-from localoffer.imports.schools.columns import find_missing
+from localoffer.listings.provenance import COLUMN_SUFFIX
+from localoffer.schools.imports.columns import find_missing
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import MAX_LISTING_ROWS
 from signpost.tables.cells import UNIT, is_error_value, normalise_text

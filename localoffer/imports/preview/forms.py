@@ -5,10 +5,10 @@ from typing import Any
 from django import forms
 from django.template.defaultfilters import pluralize
 
-from localoffer.imports.actions.consent import MAX_BASIS_LENGTH
 from localoffer.imports.forms import SUGGESTIONS_LABEL
 from localoffer.imports.preview.categories import IGNORE, NO_MATCH
-from localoffer.imports.types import digest
+from localoffer.lib.tokens import digest
+from localoffer.listings.edits.consent import MAX_BASIS_LENGTH
 from localoffer.models import ImportPlan, Term
 
 HIDE = "hide"

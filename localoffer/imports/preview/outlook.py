@@ -1,7 +1,7 @@
 """An imported listing as it will probably be, once an editor has accepted its guesses and suggestions."""
 
 from localoffer.imports.types import Listing, Values
-from localoffer.imports.writer.undo_log import parse_values
+from localoffer.listings.edits.undo_log import parse_values
 from localoffer.listings.open_activities import ACTIVITY_KINDS
 from localoffer.models import Kind, Schedule, Season, Status
 from localoffer.schedules.holiday_schemes import can_be_holiday_scheme

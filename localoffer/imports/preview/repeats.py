@@ -7,7 +7,8 @@ from typing import Any, NamedTuple
 from localoffer.imports.duplicates import get_match_keys, get_session_starts
 from localoffer.imports.preview.outlook import get_likely_schedules
 from localoffer.imports.term_mapping import key
-from localoffer.imports.types import Listing, digest
+from localoffer.imports.types import Listing
+from localoffer.lib.tokens import digest
 from search.backends.duplicates import MEETING_WORDS, short_name
 
 # Limits the comparisons when very many rows share a name.

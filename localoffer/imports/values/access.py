@@ -6,8 +6,8 @@ A phrase is a feature only if every word is understood, because a wrong “step-
 import re
 from typing import NamedTuple
 
-from localoffer.imports.access.features import FEATURES
 from localoffer.imports.values.contacts import MAX_LENGTH, PLACEHOLDERS
+from localoffer.listings.access.features import FEATURES, tidy_question
 from localoffer.models import Answer
 
 _LABELS = {code: feature.label for code, feature in FEATURES.items() if feature.label}
@@ -83,10 +83,6 @@ def parse_column(heading: str, cell: str) -> list[Statement]:
     if parse_feature(question).point and not any(statement.point for statement in statements):
         return [whole]
     return statements
-
-
-def tidy_question(heading: str) -> str:
-    return re.sub(r"\(?\by(?:es)? ?/ ?no?\)?", "", heading.replace("_", " "), flags=re.IGNORECASE).strip(" ?:")
 
 
 def parse_feature(text: str) -> Statement:

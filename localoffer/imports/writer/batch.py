@@ -8,11 +8,9 @@ from uuid import UUID
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import models
 
-from localoffer.imports.diff import Difference, format_value
 from localoffer.imports.exceptions import InvalidRowError
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import HIDDEN_ADDRESSES, Listing
-from localoffer.imports.writer.bulk_history import create_with_history, update_with_history
 from localoffer.imports.writer.change_set import ChangeSet
 from localoffer.imports.writer.comparison import Comparison
 from localoffer.imports.writer.merged import (
@@ -27,7 +25,9 @@ from localoffer.imports.writer.results import UNCHANGED, ComparisonResult, Revie
 from localoffer.imports.writer.stored_rows import StoredRows
 from localoffer.imports.writer.suggestions import build_suggestion_digests, suggest_for
 from localoffer.imports.writer.tables import WRITE_ORDER
-from localoffer.imports.writer.undo_log import Changed, Created
+from localoffer.listings.diff import Difference, format_value
+from localoffer.listings.edits.bulk_history import create_with_history, update_with_history
+from localoffer.listings.edits.undo_log import Changed, Created
 from localoffer.listings.provenance import IMPORTED
 from localoffer.models import (
     Confirmation,

@@ -8,12 +8,12 @@ from uuid import UUID
 
 from django.db import models
 
-from localoffer.imports.diff import Difference, field_label, field_values, format_rows, format_schedules, format_value
 from localoffer.imports.types import Values
 from localoffer.imports.writer.results import ComparisonResult, ReviewChoices
 from localoffer.imports.writer.stored_rows import StoredRows, group_by
 from localoffer.imports.writer.tables import PARENT_FIELDS
-from localoffer.imports.writer.undo_log import Changed, Created, Removed
+from localoffer.listings.diff import Difference, field_label, field_values, format_rows, format_schedules, format_value
+from localoffer.listings.edits.undo_log import Changed, Created, Removed
 from localoffer.listings.provenance import WHOLE, get_manually_cancelled_dates
 from localoffer.models import Confirmation, Contact, Schedule, ServiceTerm
 from localoffer.models.services.availability import WAIT_FIELDS

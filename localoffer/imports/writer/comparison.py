@@ -8,10 +8,9 @@ from uuid import UUID
 
 from django.db import models
 
-from localoffer.imports.diff import Difference, format_value
 from localoffer.imports.formats.base import derive_uuid
 from localoffer.imports.term_mapping import Terms
-from localoffer.imports.types import VISIBLE_TO, Listing, PlaceRow, Values, digest
+from localoffer.imports.types import VISIBLE_TO, Listing, PlaceRow, Values
 from localoffer.imports.writer.change_set import EDITED_LOCALLY, ChangeSet
 from localoffer.imports.writer.nameless_contacts import split_numbers, sync_numbers
 from localoffer.imports.writer.results import ComparisonResult
@@ -21,7 +20,9 @@ from localoffer.imports.writer.stored_rows import group_by
 from localoffer.imports.writer.suggestions import compare_suggestions, get_suggested_term_ids
 from localoffer.imports.writer.tables import LOCATION_FIELDS, PARTS, PLACE_PARTS
 from localoffer.imports.writer.time_answers import TimeAnswers
-from localoffer.imports.writer.undo_log import Created, Removed
+from localoffer.lib.tokens import digest
+from localoffer.listings.diff import Difference, format_value
+from localoffer.listings.edits.undo_log import Created, Removed
 from localoffer.models import (
     AccessFact,
     Confirmation,

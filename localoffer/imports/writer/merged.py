@@ -7,11 +7,12 @@ from uuid import UUID
 
 from django.db.models import Q
 
-from localoffer.imports.diff import Difference
 from localoffer.imports.exceptions import InvalidRowError
-from localoffer.imports.types import HIDDEN_ADDRESSES, Listing, digest
+from localoffer.imports.types import HIDDEN_ADDRESSES, Listing
 from localoffer.imports.writer.nameless_contacts import is_nameless
 from localoffer.imports.writer.privacy import hide_confidential_addresses
+from localoffer.lib.tokens import digest
+from localoffer.listings.diff import Difference
 from localoffer.models import Contact, Flag, ListingMerge, Phone, Service, SourceRecord, Status
 from localoffer.models.services.choices import PUBLIC_STATUSES
 from localoffer.reviews.actions.flag import flag

@@ -3,9 +3,9 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from localoffer.imports.diff import Difference
 from localoffer.imports.types import Listing
-from localoffer.imports.writer.undo_log import Entry
+from localoffer.listings.diff import Difference
+from localoffer.listings.edits.undo_log import Entry
 
 ADDED = "added"
 CHANGED = "changed"

@@ -1,9 +1,9 @@
 """Compare a school's register facts, and keep its need and topic terms in step with them."""
 
-from localoffer.imports.diff import field_label, format_value
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Values
 from localoffer.imports.writer.change_set import ChangeSet
+from localoffer.listings.diff import field_label, format_value
 from localoffer.models import School, SchoolPhase, SchoolType, Service, ServiceTerm
 from localoffer.models.services.school import NEED_TERMS
 

@@ -1,9 +1,10 @@
 """Store a price that a source gives only as text as one of the listing's prices."""
 
-from localoffer.imports.diff import format_value
-from localoffer.imports.types import Listing, digest
+from localoffer.imports.types import Listing
 from localoffer.imports.writer.change_set import ChangeSet
+from localoffer.lib.tokens import digest
 from localoffer.lib.values.prices import is_price, read_price
+from localoffer.listings.diff import format_value
 from localoffer.models import CostOption, Schedule, Service
 from localoffer.schedules.details import list_costs, only_repeats_costs
 

@@ -8,11 +8,11 @@ from uuid import UUID, uuid5
 
 from django.db.models import Q
 
-from localoffer.imports.diff import field_values
 from localoffer.imports.formats.unsure import is_offer
 from localoffer.imports.types import Listing, Values
 from localoffer.imports.writer.stored_rows import StoredRows
-from localoffer.imports.writer.undo_log import parse_values
+from localoffer.listings.diff import field_values
+from localoffer.listings.edits.undo_log import parse_values
 from localoffer.listings.provenance import TIMES_CHECKED
 from localoffer.models import Schedule, SourceRecord
 from localoffer.models.services.time_checks import NO_CHECK, get_quotes, remove_words, serialize_session

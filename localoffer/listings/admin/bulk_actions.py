@@ -21,10 +21,10 @@ from wagtail.admin.widgets.button import ListingButton
 from wagtail.permissions import policy_registry
 
 from localoffer.exceptions import ActionError
-from localoffer.imports.actions.consent import MAX_BASIS_LENGTH, contacts_without_consent
-from localoffer.imports.edits import actions
 from localoffer.listings.actions.suspend import suspend
 from localoffer.listings.admin.suspensions import SUSPEND, PrivateReasonForm
+from localoffer.listings.edits import actions
+from localoffer.listings.edits.consent import MAX_BASIS_LENGTH, contacts_without_consent
 from localoffer.models import Contact, Flag, ImportPlan, Service, Status, Way
 from localoffer.models.services.choices import TYPE_CHOICES
 from localoffer.providers.form_fields import DayField

@@ -9,7 +9,7 @@ from django.db.models import Count, Exists, F, OuterRef, Q
 from django.urls import reverse
 
 from localoffer import text_checks
-from localoffer.imports.access.selectors import find_unchecked_listings
+from localoffer.listings.access.selectors import find_unchecked_listings
 from localoffer.listings.freshness import load_rules
 from localoffer.listings.link_checker import listings_with_broken_links
 from localoffer.models import Contact, Service, ServiceTerm, SourceRecord, Term

@@ -20,13 +20,13 @@ from wagtail.admin.views.mixins import Echo
 from wagtail.admin.widgets.button import Button, HeaderButton
 
 from localoffer.calendars.admin import FOLLOW, FollowView
-from localoffer.imports.edits.export import export_rows, write_workbook
 from localoffer.listings.admin.bulk_actions import get_bulk_action_buttons
 from localoffer.listings.admin.filters import ServiceFilterSet
 from localoffer.listings.admin.form.layout import LISTING_PANELS
 from localoffer.listings.admin.publishing import PublishingMixin
 from localoffer.listings.admin.suspensions import SUSPEND, SUSPENDED, SuspendView
 from localoffer.listings.admin.versions import VersionsView
+from localoffer.listings.exports import export_rows, write_workbook
 from localoffer.merging.admin import MERGE, MergeView, UndoMergeView
 from localoffer.models import Service
 from localoffer.privacy.admin import PrivacyWarningMixin

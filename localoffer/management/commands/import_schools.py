@@ -7,11 +7,11 @@ from typing import Any
 from django.core.management.base import CommandError, CommandParser
 
 from localoffer.imports.actions.apply import apply
-from localoffer.imports.schools.actions import plan_school_import
-from localoffer.imports.schools.extract import read_extract
 from localoffer.imports.sections import summarize_schools
 from localoffer.models import ImportPlan, Outcome, RowKind
 from localoffer.models.imports import NEW_URN
+from localoffer.schools.imports.actions import plan_school_import
+from localoffer.schools.imports.extract import read_extract
 from signpost.cli.importing import ImportCommand
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.transactions import discard_writes

@@ -4,13 +4,13 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from localoffer.listings.presenters.text import split_introduction
+from localoffer.listings.waits import AFTER_SUBJECT, has_clinical_name, has_waiting_times
 from localoffer.models import GuidePage, Sector
 from localoffer.schedules.details import includes_age
 from localoffer.search.answers.selectors import LEADING_RESULTS, Quote, get_leading_guides, get_question
 from localoffer.search.answers.wait_questions import LIST, WaitQuestion, read_wait_question
 from localoffer.waiting_times.guides import SECTION_ANCHOR, get_guide_waits, has_deadline_or_urgent_help
 from localoffer.waiting_times.presenters import Wait, get_waits
-from localoffer.waiting_times.selectors import AFTER_SUBJECT, has_clinical_name, has_waiting_times
 from search.lib import analysis
 from search.pipeline.parameters import SearchParameters
 from search.pipeline.run import SearchResponse

@@ -12,13 +12,13 @@ from django.views.generic import TemplateView
 from wagtail.admin import messages
 
 from localoffer.lib.values.waits import mentions_length
+from localoffer.listings.waits import get_waiting_time_services
 from localoffer.models import GuidePage, Service
 from localoffer.privacy.admin import warn_about_privacy
 from localoffer.ui.views import BaseAdminView
 from localoffer.waiting_times.actions import update_waiting_time
 from localoffer.waiting_times.admin.forms import WaitingTimeForm
 from localoffer.waiting_times.reminders import match_waits_to_check
-from localoffer.waiting_times.selectors import get_waiting_time_services
 from localoffer.waiting_times.suggestions import Suggestion, get_suggestions, link_services
 from signpost import settable_clock
 from signpost.screens.action_view import Crumb

@@ -11,7 +11,7 @@ from django.urls import reverse
 
 from localoffer.imports.actions.run import import_services
 from localoffer.imports.formats import csv_table
-from localoffer.imports.writer.undo_log import Changed, Created
+from localoffer.listings.edits.undo_log import Changed, Created
 from localoffer.models import Contact, ImportPlan, Phone, PlanRow, RowKind, Service, Source
 from localoffer.oruk.serializers import ServiceSerializer, serialize_parts
 

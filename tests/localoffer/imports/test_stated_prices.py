@@ -14,10 +14,10 @@ from cms.repairs.prices import move_stated_prices
 from localoffer.imports.actions.run import import_services
 from localoffer.imports.actions.undo import undo
 from localoffer.imports.formats import csv_table
-from localoffer.imports.writer.undo_log import Changed
 from localoffer.lib.values.prices import fit_words, split_price
 from localoffer.listings.actions.restore import restore
 from localoffer.listings.cards import format_cost
+from localoffer.listings.edits.undo_log import Changed
 from localoffer.listings.facets import get_cost_codes
 from localoffer.listings.presenters.prices import present_cost_note, present_prices
 from localoffer.models import CostOption, ImportPlan, Outcome, PlanState, RowKind, Service, Source

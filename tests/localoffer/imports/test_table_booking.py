@@ -2,9 +2,10 @@
 
 import pytest
 
-from localoffer.imports.formats.table.entry import Entry, get_unpublished_cells
+from localoffer.imports.formats.table.entry import Entry
 from localoffer.imports.formats.table.services import BOOKING_VARIES
 from localoffer.imports.values.booking import parse_booking
+from localoffer.listings.provenance import get_unpublished_cells
 from localoffer.models import Booking, Service
 
 pytestmark = pytest.mark.django_db

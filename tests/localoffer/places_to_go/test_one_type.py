@@ -11,13 +11,13 @@ from django.apps import apps
 from django.db import connection
 from django.urls import reverse
 
-from localoffer.imports.access.evidence import gather_evidence
 from localoffer.imports.actions.run import import_services
 from localoffer.imports.actions.undo import undo
-from localoffer.imports.edits.actions import create_edit_plan, set_field
-from localoffer.imports.edits.export import export_rows
-from localoffer.imports.edits.spreadsheet import apply_rows, read_spreadsheet
 from localoffer.imports.formats.csv_table import rows
+from localoffer.listings.access.evidence import gather_evidence
+from localoffer.listings.edits.actions import create_edit_plan, set_field
+from localoffer.listings.exports import export_rows
+from localoffer.listings.imports.spreadsheet import apply_rows, read_spreadsheet
 from localoffer.listings.sessions import find_slots
 from localoffer.models import Kind, Location, Schedule, Service
 from localoffer.schedules.opening_hours import select_sessions

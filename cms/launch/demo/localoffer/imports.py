@@ -6,12 +6,12 @@ from cms.models import User
 from localoffer.imports.actions.apply import apply
 from localoffer.imports.actions.plan import create_plan, populate_plan
 from localoffer.imports.actions.run import import_services
-from localoffer.imports.schools.actions import plan_school_import
-from localoffer.imports.schools.extract import read_extract
 from localoffer.imports.sources import rows
 from localoffer.models import CheckedBy, Choice, Service, Source, Way
 from localoffer.models.imports import SCHOOLS_SOURCE
 from localoffer.reviews.actions.confirm import Confirmer, confirm
+from localoffer.schools.imports.actions import plan_school_import
+from localoffer.schools.imports.extract import read_extract
 from signpost.resources import package_path
 
 NEIGHBOUR_FILE = package_path("cms.launch.demo", "data/neighbour.json")

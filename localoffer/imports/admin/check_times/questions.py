@@ -4,14 +4,15 @@ from collections.abc import Iterator
 from copy import copy
 from functools import cached_property
 
-from localoffer.imports.diff import field_values, format_schedules
 from localoffer.imports.formats.oruk.parts import map_sessions
 from localoffer.imports.formats.stated_dates import CHECK_DATES
-from localoffer.imports.formats.table.entry import get_unpublished_cells
-from localoffer.imports.types import Values, digest
+from localoffer.imports.types import Values
 from localoffer.imports.writer.time_answers import get_imported_values
-from localoffer.imports.writer.undo_log import parse_values
+from localoffer.lib.tokens import digest
+from localoffer.listings.diff import field_values, format_schedules
+from localoffer.listings.edits.undo_log import parse_values
 from localoffer.listings.facets import get_schedules
+from localoffer.listings.provenance import get_unpublished_cells
 from localoffer.models import Schedule, Season, Service
 from localoffer.models.schedules import Purpose
 from localoffer.models.services.time_checks import NO_DATES, get_quotes, remove_words, serialize_session

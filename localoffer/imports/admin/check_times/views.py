@@ -14,15 +14,15 @@ from wagtail.admin.auth import permission_required
 from wagtail.admin.viewsets.base import ViewSet
 
 from localoffer.exceptions import ActionError
-from localoffer.imports.admin.check_access.views import show_question
 from localoffer.imports.admin.check_times.actions import save_answer
 from localoffer.imports.admin.check_times.clubs import find_clubs, list_possible_clubs
 from localoffer.imports.admin.check_times.forms import AnswerFormSet
 from localoffer.imports.admin.check_times.questions import Question
-from localoffer.imports.admin.queues import ACCESS, INDEX_TITLE, TIMES, QuestionView
-from localoffer.imports.diff import format_schedules
-from localoffer.imports.edits.actions import set_field
 from localoffer.listings.admin.bulk_actions import report_change
+from localoffer.listings.admin.check_access.views import show_question
+from localoffer.listings.admin.queues import ACCESS, INDEX_TITLE, TIMES, QuestionView
+from localoffer.listings.diff import format_schedules
+from localoffer.listings.edits.actions import set_field
 from localoffer.models import Kind, Schedule
 from localoffer.models.services.choices import PLACE
 from localoffer.ui.views import BaseAdminView

@@ -5,13 +5,11 @@ from collections import defaultdict
 from typing import Any
 from uuid import UUID, uuid5
 
-from localoffer.imports.access.features import BUILDING_FEATURES
 from localoffer.imports.formats.table.entry import Entry
 from localoffer.imports.formats.table.venues import Address, venue_key
 from localoffer.imports.values.access import Statement
-from localoffer.models import Answer
+from localoffer.listings.access.features import BUILDING_FEATURES, MOST_CAUTIOUS_FIRST
 
-MOST_CAUTIOUS_FIRST = (Answer.NO, Answer.PARTLY, Answer.YES)
 # A listing that mentions one of these may be in a less accessible part of the building.
 BARRIER = re.compile(r"\b(?:no|not|only|inaccessible|unsuitable|steps?|(?:up|down)?stairs|floor)\b", re.IGNORECASE)
 

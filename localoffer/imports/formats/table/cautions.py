@@ -5,7 +5,8 @@ import re
 from localoffer.imports.formats.base import join_lines
 from localoffer.imports.formats.stated_dates import OTHER_CELLS
 from localoffer.imports.formats.table.columns import FIELDS, SESSION
-from localoffer.imports.formats.table.entry import AGES, NOTES_HEADING, Entry
+from localoffer.imports.formats.table.entry import AGES, Entry
+from localoffer.listings.provenance import NOTES_HEADING
 from localoffer.when.claims import find_claims
 from localoffer.when.fitting import says_weekly
 from localoffer.when.headings import read_cell

@@ -7,7 +7,7 @@ from localoffer.imports.formats.table.entry import Entry
 from localoffer.imports.formats.table.mapping import guess_loosely
 from localoffer.imports.formats.table.services import derive_id
 from localoffer.imports.term_mapping import key
-from localoffer.imports.types import digest
+from localoffer.lib.tokens import digest
 from localoffer.models import Service, SourceRecord
 from localoffer.models.locations import format_postcode
 

@@ -4,7 +4,7 @@ import re
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from datetime import date
-from typing import Any, Self
+from typing import Self
 from uuid import UUID
 
 from localoffer.imports.formats.table.columns import CODES, SKIP
@@ -16,6 +16,7 @@ from localoffer.imports.values.booking import parse_booking
 from localoffer.imports.values.charges import parse_charge
 from localoffer.imports.values.waits import read_wait_cell
 from localoffer.lib.values.prices import states_price
+from localoffer.listings.provenance import COLUMN_SUFFIX, NOTES_HEADING, get_unpublished_cells
 from localoffer.models.locations import format_postcode
 
 AGES = ("ages", "minimum_age", "maximum_age")
@@ -30,15 +31,8 @@ CLOSED_DAYS = re.compile(
     r"(?:(?:(?:mon|tues|wednes|thurs|fri|satur|sun|holi)day|weekend|half.term|christmas|easter|bank|public|school|and)s?\W*)+",
     re.IGNORECASE,
 )
-COLUMN_SUFFIX = " (column)"
-NOTES_HEADING = re.compile(r"note|comment", re.IGNORECASE)
 PERSONAL_TITLE = re.compile(r"(?:mr|mrs|ms|miss|mx|dr|rev|prof|cllr)\.?", re.IGNORECASE)
 BARE_AGES = re.compile(r"[\d\s.+–-]+|\d+ to \d+")
-
-
-def get_unpublished_cells(extra: Mapping[str, Any]) -> dict[str, str]:
-    """Return the cells of unpublished columns that `extra` holds, keyed by the table's own headings."""
-    return {key.removesuffix(COLUMN_SUFFIX): cell for key, cell in extra.items() if key.endswith(COLUMN_SUFFIX)}
 
 
 class Cells(list[str]):

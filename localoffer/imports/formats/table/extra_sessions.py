@@ -6,8 +6,9 @@ from datetime import time
 
 from django.utils.text import capfirst
 
-from localoffer.imports.formats.table.entry import NOTES_HEADING, Entry
+from localoffer.imports.formats.table.entry import Entry
 from localoffer.imports.formats.unsure import offer_session
+from localoffer.listings.provenance import NOTES_HEADING
 from localoffer.schedules.opening_hours import MAX_SESSION_DAYS, MAX_SESSION_HOURS, count_hours
 from localoffer.when.fitting import get_days
 from localoffer.when.reader import read_when

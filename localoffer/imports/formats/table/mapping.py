@@ -14,7 +14,8 @@ from localoffer.imports.formats.table.columns import (
     SKIP,
 )
 from localoffer.imports.formats.table.day_columns import find_day
-from localoffer.imports.values.access import parse_feature, tidy_question
+from localoffer.imports.values.access import parse_feature
+from localoffer.listings.access.features import tidy_question
 from signpost.tables.headings import heading_key
 
 # These patterns match a `heading_key`, which has no spaces.

@@ -14,7 +14,7 @@ from localoffer.imports.formats.table import cells
 from localoffer.imports.formats.table.access import build_facts, find_own_statements
 from localoffer.imports.formats.table.columns import PLAIN_FIELDS, SESSION
 from localoffer.imports.formats.table.dates import is_short_run
-from localoffer.imports.formats.table.entry import AGES, NOTES_HEADING, PLACE, Entry
+from localoffer.imports.formats.table.entry import AGES, PLACE, Entry
 from localoffer.imports.formats.table.schedules import read_schedules
 from localoffer.imports.formats.table.status import select_by_status
 from localoffer.imports.formats.table.venues import Address
@@ -25,6 +25,7 @@ from localoffer.imports.values.access import Statement
 from localoffer.imports.values.charges import CHARGES_APPLY
 from localoffer.lib.values.prices import parse_price
 from localoffer.listing_fields import nest_by_api_path
+from localoffer.listings.provenance import NOTES_HEADING
 from localoffer.models import Booking, Kind
 from localoffer.models.services.choices import PLACE_TO_GO, TYPE_CHOICES
 from localoffer.schedules.session_notes import build_age_values

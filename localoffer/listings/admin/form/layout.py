@@ -2,8 +2,8 @@
 
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, MultiFieldPanel, ObjectList, Panel
 
-from localoffer.imports.admin.check_access.panels import AccessLinksPanel
 from localoffer.listing_fields import FIELDS, Section
+from localoffer.listings.admin.check_access.panels import AccessLinksPanel
 from localoffer.listings.admin.form.listing import ListingForm
 from localoffer.listings.admin.form.panels import (
     FoldedPanel,

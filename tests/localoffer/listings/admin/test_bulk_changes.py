@@ -10,8 +10,9 @@ from django.urls import reverse
 from openpyxl import load_workbook
 
 from localoffer.imports.actions.run import import_services
-from localoffer.imports.edits import actions, spreadsheet
 from localoffer.imports.formats import csv_table
+from localoffer.listings.edits import actions
+from localoffer.listings.imports import spreadsheet
 from localoffer.models import ChangedListing, Contact, ImportPlan, Outcome, PlanRow, Service, Source, SourceRecord, Term
 from signpost.inputs.exceptions import UnreadableInputError
 from tests.accounts import signed_in

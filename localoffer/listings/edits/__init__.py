@@ -1,0 +1,1 @@
+"""Editors’ changes to many listings at once. Each is recorded as an import plan, so it can be undone."""

@@ -1,0 +1,1 @@
+"""Import the listings spreadsheet that editors downloaded and changed. Start with `spreadsheet.read_spreadsheet`."""
