@@ -8,12 +8,12 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from governance import verify
-from governance.core.ledger.canonical_json import LARGEST_INTEGER, canonical, digest
+from governance.core.ledger.canonical_json import canonical, digest
 from governance.core.ledger.serializers import serialize_unredacted
 from governance.models import Reading
 
 texts = st.text(st.characters(exclude_categories=["Cs"]))
-numbers = st.integers(-LARGEST_INTEGER, LARGEST_INTEGER) | st.floats(allow_nan=False, allow_infinity=False)
+numbers = st.integers(-(2**53), 2**53) | st.floats(allow_nan=False, allow_infinity=False)
 values = st.recursive(
     st.none() | st.booleans() | texts | numbers,
     lambda inner: st.lists(inner) | st.dictionaries(texts, inner),
@@ -69,15 +69,19 @@ def test_keys_are_in_the_order_of_their_utf16_units():
     assert written == ["\r", "1", "\u0080", "ö", "€", "😀", "\ufb33"]
 
 
-@pytest.mark.parametrize(
-    "value", [float("nan"), float("inf"), -float("inf"), 2**53 + 1, -(2**53) - 1, 10**400, "\ud800", {"\udfff": 1}]
-)
-def test_inexact_values_are_rejected(value):
+def test_a_stored_number_of_any_size_is_read_back_unchanged():
+    stored = canonical({"target": 1e17})
+
+    assert canonical(json.loads(stored)) == stored == b'{"target":100000000000000000}'
+
+
+@pytest.mark.parametrize("value", [float("nan"), float("inf"), -float("inf"), 10**400, "\ud800", {"\udfff": 1}])
+def test_values_that_json_cannot_hold_are_rejected(value):
     with pytest.raises(ValueError):  # noqa: PT011 (several kinds of it)
         canonical([value])
 
 
-@pytest.mark.parametrize("value", [{1: 2}, {None: 1}, b"bytes", {1, 2}, object()])
+@pytest.mark.parametrize("value", [b"bytes", {1, 2}, object()])
 def test_non_json_types_are_rejected(value):
     with pytest.raises(TypeError):
         canonical(value)
