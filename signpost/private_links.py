@@ -53,7 +53,7 @@ class _SignedConverter(StringConverter):
         return self.keys.token(value)
 
     def to_python(self, value: str) -> LinkKey:
-        # Releases 1 to 3 sent unsigned tokens, whose key is their hash. Any other value's hash matches no row.
+        # Some links that were sent have an unsigned token, whose key is its hash. Any other value's hash matches no row.
         key = LinkKey(self.keys.unsign(value) or hashlib.sha256(value.encode()).hexdigest())
         key.as_sent = value
         return key

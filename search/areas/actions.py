@@ -54,7 +54,6 @@ def load_postcodes(path: Path | None = None) -> int:
         return 0
     version = _version(path)
     loaded = LoadedTable.objects.filter(name="postcodes").values_list("version", flat=True).first()
-    loaded = loaded and loaded.partition(", places ")[0]  # release 1 added a digest of its place names
     if loaded is not None and (loaded == version or (path is None and not loaded.startswith(PACKAGE))):
         return Postcode.objects.count()
     rows = (
