@@ -9,7 +9,7 @@ import torch
 from transformers import BertModel
 
 from search.semantic.onnx_model import Floats
-from search.semantic.tokenizer import Tokenizer
+from search.semantic.shared_layers import Tokenizer
 
 BATCH_SIZE = 64
 

@@ -11,7 +11,7 @@ from localoffer.models import Measure
 from localoffer.usage import selectors
 from localoffer.usage.presenters import present_totals
 from localoffer.usage.selectors import Month, Period, Ranking, Readership
-from search.unmet_needs.disclosure_control import MIN_PUBLISHED_COUNT
+from search.unmet_needs.report import MIN_PUBLISHED_COUNT
 from signpost.dates import AcademicYear, format_date
 from signpost.exports.outline import Heading, Image, Outline, Paragraph, Part, Table
 

@@ -11,9 +11,8 @@ from wagtail.admin.views.mixins import SpreadsheetExportMixin
 
 from cms.usage.report import TITLE
 from search.unmet_needs.actions import RETENTION_MONTHS
-from search.unmet_needs.disclosure_control import MIN_PUBLISHED_COUNT
 from search.unmet_needs.forms import UnmetNeedForm
-from search.unmet_needs.report import AXES, FACETS, SUPPRESSED, Line, Table, choices, unmet_needs
+from search.unmet_needs.report import AXES, FACETS, MIN_PUBLISHED_COUNT, SUPPRESSED, Line, Table, choices, unmet_needs
 from signpost import settable_clock
 from signpost.screens.action_view import build_breadcrumbs
 

@@ -19,8 +19,7 @@ from localoffer.models import Comment, CommentState, ConsultedGroup, Ground, Off
 from localoffer.privacy.masking import masked_comment
 from localoffer.reviews.selectors import summarise_freshness
 from localoffer.usage.presenters import present_totals
-from search.unmet_needs.disclosure_control import MIN_PUBLISHED_COUNT
-from search.unmet_needs.report import FACETS, SUPPRESSED, unmet_needs
+from search.unmet_needs.report import FACETS, MIN_PUBLISHED_COUNT, SUPPRESSED, unmet_needs
 from signpost.dates import AcademicYear, format_date
 from signpost.exports.outline import Bullets, CommentExtract, Heading, Outline, Paragraph, Part, Table
 

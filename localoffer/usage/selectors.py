@@ -16,7 +16,7 @@ from localoffer.models import DailyTotal, GuidePage, Measure, Service
 from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.privacy.masking import get_text_masker
 from search.crisis.rules.phrases import is_crisis_service
-from search.unmet_needs.disclosure_control import MIN_PUBLISHED_COUNT
+from search.unmet_needs.report import MIN_PUBLISHED_COUNT
 from signpost import settable_clock
 from signpost.dates import AcademicYear, first_of_month
 from signpost.pages.base import BasePage

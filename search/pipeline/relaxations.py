@@ -12,8 +12,8 @@ from search.backends import engine
 from search.lib.analysis import plain
 from search.lib.formatting import age_label
 from search.pipeline.parameters import SearchParameters, read_parameters
+from search.pipeline.run import include_pages
 from search.pipeline.sessions import require_same_session, require_same_venue
-from search.pipeline.site_pages import include_pages
 from search.query import BACKFILL_THRESHOLD, Preference, SearchResult
 
 Parameters = tuple[tuple[str, str], ...]

@@ -6,22 +6,25 @@ The order comes from the backend and `data/ranking.csv`. Correct a miss with a s
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from search.backends import engine, find_cutoff
+from search.backends import embedded_engine, engine, find_cutoff
 from search.crisis.assessment import assess
 from search.crisis.contact_choice import Contact
 from search.crisis.panel import Urgent
 from search.documents import HAPPENING
 from search.indexing import daily_refresh, outbox
+from search.lexicon import thesaurus
 from search.pipeline.browsing import rank_for_browsing
-from search.pipeline.definitions import find_definition
-from search.pipeline.pins.exact_title import find_exact_titles
-from search.pipeline.pins.leading_places import find_leading_places
-from search.pipeline.pins.promotions import add_promoted
+from search.pipeline.pins import (
+    add_promoted,
+    find_definition,
+    find_exact_titles,
+    find_leading_places,
+    find_support,
+    find_unsafe_guides,
+)
 from search.pipeline.sessions import find_ended, recount_facets, require_same_session, require_same_venue
-from search.pipeline.site_pages import include_pages
 from search.pipeline.unknown_facts import mark_unknown_facts
 from search.pipeline.unlisted import find_unlisted_word, keep_as_suggestions
-from search.pipeline.urgent_results import find_support, find_unsafe_guides
 from search.query import Definition, Hit, SearchRequest, SearchResult
 
 # The page limit for `iter_full_matches`.
@@ -127,3 +130,12 @@ def iter_full_matches(first: SearchResponse) -> Iterator[Hit]:
         if result.page >= min(result.pages, MAX_PAGES) or (result.page > 1 and not whole):
             return
         result = engine().search(replace(first.request, page=result.page + 1))
+
+
+def include_pages(request: SearchRequest) -> SearchRequest:
+    """Return the request with the site's other pages that are about its query. A search without words has none."""
+    concepts = thesaurus.concepts(request.corrected_question) if request.corrected_question else ()
+    if not concepts:
+        return request
+    page_ids = embedded_engine().find_pages(request, concepts, thesaurus.concepts(request.plan_subject))
+    return replace(request, page_ids=page_ids)

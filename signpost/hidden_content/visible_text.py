@@ -8,7 +8,7 @@ from signpost.inputs import limits
 
 # Given by name, because the libraries that they use are slow to import.
 READERS = {
-    "pdf": "signpost.hidden_content.pdf_text.iter_page_texts",
+    "pdf": "signpost.hidden_content.pdf.iter_page_texts",
     "docx": "signpost.word.reader.iter_paragraph_texts",
 }
 

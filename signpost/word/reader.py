@@ -17,12 +17,12 @@ from signpost.hidden_content.embedded import find_embedded_files
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError
-from signpost.word import tables
+from signpost.tables.html_grid import MAX_SPAN
 from signpost.word.appearance.concealed import read_page
 from signpost.word.appearance.legibility import Page
 from signpost.word.appearance.statuses import name_statuses
 from signpost.word.drawings import DrawingReader
-from signpost.word.elements import Element, find_all, get_text, get_value, replace
+from signpost.word.elements import Element, find, find_all, get_text, get_value, is_on, make, remove_all, replace
 from signpost.word.notes import append_notes
 from signpost.word.notices import Notices
 from signpost.word.numbering import Numbering
@@ -34,6 +34,8 @@ from signpost.word.styles import Styles
 from signpost.word.tidy import tidy, trim_spaces
 from signpost.word.visible_text import reduce_to_visible
 
+SHADED = "w:tcPr/w:shd[@w:fill != 'auto' and translate(@w:fill, 'f', 'F') != 'FFFFFF']"
+_PLAIN_TEXT = ".//w:r[normalize-space(w:t)][not(w:rPr/w:b)]"
 # What the ZIP, XML and Word libraries raise for a damaged file.
 _PARSE_ERRORS = (
     BadZipFile,
@@ -165,9 +167,9 @@ def _read(package: Package) -> WordDocument:
     _unwrap_content_controls(body, placeholders)
     name_statuses(body, page.palette, notices)
     DrawingReader(package, placeholders, notices).replace_all(body)
-    tables.unwrap_boxes(body, placeholders)
+    _unwrap_boxes(body, placeholders)
     ParagraphWriter(body, labels, styles, notices).write_all()
-    tables.prepare_tables(body, styles)
+    _prepare_tables(body, styles)
 
     soup = tidy(placeholders.fill(trim_spaces(_convert(package, notices))), notices)
     identifier = package.read_first("core-properties").findtext(_IDENTIFIER, "")
@@ -179,7 +181,7 @@ def _name_page_design(body: Element, margins: list[Element], notices: Notices) -
         lines = [*map(get_text, find_all(part, ".//w:p")), *find_all(part, ".//v:textpath/@string")]
         if any(lines) or find_all(part, ".//w:drawing | .//w:pict"):
             notices.add("headers", " ".join(line for line in lines if not line.isdecimal()))
-    shaded_cells = f".//w:tr[position() > 1][not(w:trPr/w:tblHeader)]/w:tc[{tables.SHADED}]"
+    shaded_cells = f".//w:tr[position() > 1][not(w:trPr/w:tblHeader)]/w:tc[{SHADED}]"
     if find_all(body, _COLOURED_TEXT) or find_all(body, shaded_cells):
         notices.add("colour")
 
@@ -207,3 +209,45 @@ def _convert(package: Package, notices: Notices) -> str:
         if "was ignored" in message.message:
             notices.add("unknown")
     return str(result.value)
+
+
+def _unwrap_boxes(body: Element, placeholders: Placeholders) -> None:
+    """Replace each table of one cell, which is how people draw a box, with a callout."""
+    remove_all(body, ".//w:tbl[not(w:tr/w:tc)]")
+    for table in find_all(body, ".//w:tbl[count(w:tr/w:tc) = 1]"):
+        content = find_all(table, "w:tr/w:tc/*[not(self::w:tcPr)]")
+        replace(table, *placeholders.wrap('<div class="callout">', content))
+
+
+def _prepare_tables(body: Element, styles: Styles) -> None:
+    """Mark heading rows and fill indented ones. Call this after the runs have their inherited formatting."""
+    for table in find_all(body, ".//w:tbl"):
+        rows = find_all(table, "w:tr")
+        headings = _count_heading_rows(table, rows, styles)
+        for number, row in enumerate(rows):
+            if skipped := int(get_value(row, "w:trPr/w:gridBefore") or 0):
+                row.insert(0, make("tc", make("tcPr", make("gridSpan", val=str(skipped)))))
+            remove_all(row, "w:trPr")
+            if number < headings:
+                row.insert(0, make("trPr", make("tblHeader")))
+    if find_all(body, f".//w:gridSpan[not(@w:val >= 1 and @w:val <= {MAX_SPAN})]"):
+        raise ValueError("A cell spans an impossible number of columns.")
+    # Mammoth's time depends on the number of elements.
+    remove_all(body, ".//w:tcPr/*[not(self::w:gridSpan or self::w:vMerge)]")
+
+
+def _count_heading_rows(table: Element, rows: list[Element], styles: Styles) -> int:
+    """Few people mark a heading row, so a first row that is bold or shaded counts too."""
+    if len(rows) < 2:
+        return 0
+    first = rows[0]
+    is_styled = is_on(find(table, "w:tblPr/w:tblLook/@w:firstRow")) and styles.get_value(
+        get_value(table, "w:tblPr/w:tblStyle"), "w:tblStylePr[@w:type='firstRow']"
+    )
+    stands_out = not find_all(first, _PLAIN_TEXT) or not find_all(first, f"w:tc[not({SHADED})]")
+    is_short = not find_all(first, "w:tc[string-length() > 200]")
+    if not (is_on(get_value(first, "w:trPr/w:tblHeader")) or (is_short and (is_styled or stands_out))):
+        return 0
+    # A merged cell cannot reach from the headings into the body.
+    continued = "w:tc/w:tcPr/w:vMerge[not(@w:val='restart')]"
+    return next((number for number, row in enumerate(rows) if number and not find_all(row, continued)), 0)

@@ -10,7 +10,7 @@ from wagtail.admin.ui.tables import Column
 from cms.integrations.promoted_results.selectors import find_public_result, get_promotions_by_search
 from localoffer.models import PromotedResult
 from search.models import lines
-from search.pipeline.pins.promotions import normalize_search
+from search.pipeline.pins import normalize_search
 from search.synonyms.admin import SearchWordsViewSetGroup
 from signpost.screens.viewsets import StaffModelViewSet
 

@@ -7,7 +7,7 @@ from search import registry
 from search.documents import PAGE, STRATEGY
 from search.indexing import outbox
 from search.models import lines
-from search.pipeline.pins.promotions import find_open_hit, normalize_search
+from search.pipeline.pins import find_open_hit, normalize_search
 from search.query import Hit, SearchRequest
 from signpost.caching.lookups import cache_until_changed
 

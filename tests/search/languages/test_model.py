@@ -2,7 +2,7 @@
 
 from py3langid.langid import MODEL_FILE, LanguageIdentifier
 
-from search.languages.model import load_model
+from search.languages.detection import load_model
 from search.lib import data_files
 from search.lib.language_codes import ENGLISH, OTHER_LANGUAGES
 

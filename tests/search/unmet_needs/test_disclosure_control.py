@@ -4,7 +4,7 @@ import numpy as np
 from hypothesis import given
 from hypothesis import strategies as st
 
-from search.unmet_needs.disclosure_control import MIN_PUBLISHED_COUNT, suppression_mask, with_margins
+from search.unmet_needs.report import MIN_PUBLISHED_COUNT, suppression_mask, with_margins
 
 cubes = st.tuples(st.integers(1, 3), st.integers(1, 4), st.integers(1, 4)).flatmap(
     lambda shape: st.lists(st.integers(0, 9), min_size=int(np.prod(shape)), max_size=int(np.prod(shape))).map(

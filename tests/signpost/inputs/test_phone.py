@@ -8,7 +8,7 @@ from cms.models import SiteSettings
 from cms.models.settings_form import SiteSettingsForm
 from localoffer.models import SharedContact
 from localoffer.shared_contacts.forms import CrisisNumberForm, SharedContactForm
-from search.crisis.forms import CrisisContactForm
+from search.crisis.admin import CrisisContactForm
 from search.crisis.site_contacts import contact_rows
 from search.models import CrisisContact
 from signpost.inputs.phone import validate_phone

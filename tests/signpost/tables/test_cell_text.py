@@ -3,7 +3,7 @@ from datetime import date, datetime, time, timedelta
 import pytest
 from openpyxl import Workbook
 
-from signpost.tables.workbook.cell_text import format_cell
+from signpost.tables.workbook.rows import format_cell
 
 FIRST_OF_MARCH = datetime.combine(date(2024, 3, 1), time.min)
 

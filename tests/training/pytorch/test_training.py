@@ -10,7 +10,7 @@ import transformers
 from search.crisis.classifiers import long_text
 from search.semantic import long_query_topics, shared_layers
 from search.semantic.onnx_model import OnnxModel
-from search.semantic.tokenizer import Tokenizer
+from search.semantic.shared_layers import Tokenizer
 from training import crisis_encoder, fine_tuning
 from training import long_query_topics as topic_training
 from training.onnx_export import TOPIC_INPUT_SCALE

@@ -11,7 +11,7 @@ from cms.starter.selectors import get_progress
 from governance.ui.fields import DayInput
 from localoffer.models import OfferSettings, SchoolTerm
 from localoffer.schedules.admin.school_year_form import validate_term_dates
-from search.crisis.forms import LocalNumbersForm
+from search.crisis.admin import LocalNumbersForm
 from signpost.inputs.phone import clean_phone_field
 
 DETAILS = ("area_name", "council_name", "council_area_code", "contact_phone", "contact_hours", "contact_email")

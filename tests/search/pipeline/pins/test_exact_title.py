@@ -2,7 +2,7 @@
 
 import pytest
 
-from search.pipeline.pins.exact_title import find_exact_titles
+from search.pipeline.pins import find_exact_titles
 from search.query import Hit, SearchRequest, SearchResult
 
 pytestmark = pytest.mark.usefixtures("db", "own_index")

@@ -1,1 +1,0 @@
-"""Find the results that go first, whatever their score."""
