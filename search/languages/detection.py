@@ -159,7 +159,7 @@ class BlockTable:
 
 @cache
 def load_model() -> Any:
-    """Only the languages that Signpost knows are loaded, in a quarter of py3langid's usual memory."""
+    """Load py3langid's model for the languages that Signpost knows, in a quarter of its usual memory."""
     from py3langid.langid import MODEL_FILE, LanguageIdentifier  # noqa: PLC0415 (English queries do not need it)
 
     model = LanguageIdentifier.from_model_file(MODEL_FILE, norm_probs=True)
