@@ -16,13 +16,13 @@ class GovernanceConfig(AppConfig):
         from governance.coproduction.consultations import signal_handlers as reviewer_links
         from governance.core.ledger import erasure_triggers
         from governance.core.ledger.actors import register_sqlite_functions
+        from governance.core.redaction.read_guard import refuse_unredacted_read
         from governance.decisions import signal_handlers as chair_links
         from governance.evidence.signal_handlers import copy_citations, copy_evidence
         from governance.meetings.packs.signal_handlers import update_packs
         from governance.meetings.paper_sources import signal_handlers as paper_sources
         from governance.plan.actions.strategy import copy_links
         from governance.plan.rounds import signal_handlers as owner_links
-        from governance.privacy.redaction.read_guard import refuse_unredacted_read
         from governance.signals import edition_copied, priority_copied
         from signpost import reserved_urls
         from signpost.database.reads import pre_read

@@ -8,11 +8,11 @@ from django.core.checks import CheckMessage, Error, Warning
 from simple_history.models import HistoricalChanges
 
 from governance.core.ledger import triggers
-from governance.privacy.hiding.columns import text_columns
-from governance.privacy.hiding.kinds import KINDS
+from governance.models.hiding.columns import text_columns
+from governance.models.hiding.kinds import KINDS
 
 _HINT = (
-    "In governance/privacy/hiding/kinds.py, give each model a Kind that lists each text column once, as public or "
+    "In governance/models/hiding/kinds.py, give each model a Kind that lists each text column once, as public or "
     "never_public. A meeting's details go in governance/models/meeting_fields.py instead."
 )
 

@@ -15,11 +15,11 @@ from wagtail.admin.auth import permission_denied
 from wagtail.documents import get_document_model
 from wagtail.images import get_image_model
 
+from governance.core.redaction import permissions as redaction_permissions
+from governance.core.redaction.permissions import OfficerRedactor
+from governance.models.hiding.figures import FigureReader, read_figures_as
+from governance.models.hiding.reader import as_officer, as_the_public
 from governance.plan.private_figures import find_officers_indicators, find_visitors_indicators
-from governance.privacy.hiding.figures import FigureReader, read_figures_as
-from governance.privacy.hiding.reader import as_officer, as_the_public
-from governance.privacy.redaction import permissions as redaction_permissions
-from governance.privacy.redaction.permissions import OfficerRedactor
 from governance.ui.public.slugs import GoneError, find_renamed_url
 from signpost.blocks.choosers import is_private_file
 

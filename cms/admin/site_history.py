@@ -9,7 +9,7 @@ from wagtail.images import get_image_model
 from wagtail.models import ModelLogEntry, PageLogEntry
 from wagtail.permissions import policy_registry
 
-from governance.privacy.redaction.permissions import redactor_for
+from governance.core.redaction.permissions import redactor_for
 
 
 class SiteHistoryView(LogEntriesView):

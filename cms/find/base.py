@@ -16,8 +16,8 @@ from cms.find.query import Query, Term
 from cms.find.text import remove_notices
 from governance.core.ledger.serializers import subject_of
 from governance.core.permissions import PERMISSION
-from governance.privacy.hiding import reader
-from governance.privacy.redaction.permissions import OfficerRedactor, redactor_for
+from governance.core.redaction.permissions import OfficerRedactor, redactor_for
+from governance.models.hiding import reader
 from signpost.transactions import batched
 
 PRIVATE_LABEL = "Not open to the public"

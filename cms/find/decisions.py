@@ -8,9 +8,9 @@ from cms.find.base import PRIVATE_LABEL, GovernanceSource, Hit, TableSource
 from cms.find.query import Query, Term
 from cms.find.text import strip_markup
 from governance.core.ledger import visibility
+from governance.core.redaction.permissions import can_read_draft
 from governance.documents.approval_status import BEGUN, get_public_access_by_edition
 from governance.models import Condition, Decision, Edition, Pin, TextCorrection
-from governance.privacy.redaction.permissions import can_read_draft
 from governance.rules.exempt_information import is_private_decision
 from governance.ui.record_urls import get_detail_url
 

@@ -11,13 +11,13 @@ from cms.find.text import strip_markup
 from cms.integrations.kept_files import selectors as kept_files
 from cms.models import KeptFileText
 from governance.core.ledger import visibility
+from governance.core.redaction import report_files
+from governance.core.redaction.permissions import can_open_files
 from governance.meetings import papers
 from governance.meetings.minutes import minutes_text
 from governance.models import AgendaItem, KeptFile, Meeting, Minutes, Paper
+from governance.models.hiding.reader import Redactor, as_the_public, unredacted
 from governance.models.meeting_fields import MINUTED_FIELDS
-from governance.privacy.hiding.reader import Redactor, as_the_public, unredacted
-from governance.privacy.redaction import report_files
-from governance.privacy.redaction.permissions import can_open_files
 from governance.rules import exempt_information
 from governance.states import HAS_MET, ItemState, MeetingState
 from governance.ui.record_urls import get_item_url

@@ -12,9 +12,9 @@ from wagtail.models import Page, Revision
 from cms.find.base import Hit, Source
 from cms.find.query import Query
 from cms.find.text import strip_markup
+from governance.core.redaction.permissions import redactor_for
 from governance.documents.pages import GovernedPage
 from governance.documents.permissions import PagePolicy
-from governance.privacy.redaction.permissions import redactor_for
 from localoffer.models import GlossaryEntry
 from signpost.blocks.live import LiveBlock
 from signpost.caching.lookups import cache_until_changed

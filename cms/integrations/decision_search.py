@@ -15,7 +15,7 @@ from governance.decisions.public import decision_list
 from governance.decisions.public import presenters as decision_presenters
 from governance.models import Decision, Edition, Minutes
 from governance.models.decisions.decision import DecisionQuerySet
-from governance.privacy.hiding import reader
+from governance.models.hiding import reader
 from governance.signals import record_changed
 from search import registry
 from search.documents import SearchDocument

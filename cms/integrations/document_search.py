@@ -28,10 +28,10 @@ from governance.models import (
     Priority,
     Withholding,
 )
+from governance.models.hiding import reader
 from governance.plan import selectors as plans
 from governance.plan.progress import PriorityProgress
 from governance.plan.strategy import choose_public_titles, find_public_strategy
-from governance.privacy.hiding import reader
 from governance.signals import record_changed
 from localoffer.listings.presenters.text import opening_sentences
 from search import registry

@@ -18,7 +18,7 @@ from wagtail.query import PageQuerySet
 from cms.models import FileText
 from governance.documents import attachments
 from governance.models import Erasure, Withholding
-from governance.privacy.hiding import reader
+from governance.models.hiding import reader
 from search import registry
 from search.documents import FILE, SearchDocument
 from search.indexing import outbox

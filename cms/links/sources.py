@@ -13,8 +13,8 @@ from wagtail.models import Page
 from wagtail.rich_text.rewriters import extract_attrs
 
 from cms.models import FooterSettings
+from governance.core.redaction.permissions import restricted_pages
 from governance.documents.pages import GovernedPage
-from governance.privacy.redaction.permissions import restricted_pages
 from localoffer.listings.link_checker import links_in_blocks
 from localoffer.models import SharedContact
 from signpost.blocks.link_targets import split_own_url

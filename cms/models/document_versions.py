@@ -6,8 +6,8 @@ from typing import Any
 from django.utils import timezone
 from wagtail.admin.panels import Panel
 
+from governance.core.redaction.permissions import redactor_for
 from governance.models import Appointment, Edition, Post
-from governance.privacy.redaction.permissions import redactor_for
 from signpost.caching.lookups import cache_until_changed
 from signpost.pages.approval import ApprovalPermissions
 

@@ -10,9 +10,9 @@ from wagtail.admin.panels import FieldPanel
 from governance.documents.pages import GovernedPage
 from governance.evidence import snapshot as sef_snapshot
 from governance.models import Document, Judgement, Pin
+from governance.models.hiding.reader import unredacted
 from governance.plan import snapshot
 from governance.plan.priority_offers.panels import PriorityOffersPanel
-from governance.privacy.hiding.reader import unredacted
 from signpost.blocks import ContentField
 from signpost.blocks.panels import WordImportPanel
 

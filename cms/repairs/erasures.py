@@ -4,8 +4,8 @@ from governance.core.ledger import chain
 from governance.core.ledger.actors import Command
 from governance.core.ledger.serializers import subject_of
 from governance.models import ErasureRequest
+from governance.models.hiding.versions import versions_of
 from governance.privacy.erasure import scope as erasure_scope
-from governance.privacy.hiding.versions import versions_of
 
 
 def request_missed_versions() -> None:

@@ -14,7 +14,7 @@ from governance.documents.priorities import (
     store_priorities,
 )
 from governance.models import Document, Pin
-from governance.privacy.hiding.reader import unredacted
+from governance.models.hiding.reader import unredacted
 
 _MAX_TITLE_WORDS = 30
 _HEADINGS = ("h2", "h3", "h4")

@@ -8,11 +8,11 @@ from django.db.models import F, Q
 
 from cms.accounts.post_holders.selectors import get_leavers, match_left
 from cms.models import User, WeeklyEmailPreference
+from governance.core.redaction.permissions import OfficerRedactor
 from governance.models import Person
+from governance.models.hiding.reader import as_officer
 from governance.overview.home import own_actions
 from governance.plan.admin.owner_views import can_own_actions
-from governance.privacy.hiding.reader import as_officer
-from governance.privacy.redaction.permissions import OfficerRedactor
 from signpost.home.tasks import Group, TaskRow, get_tasks
 
 # Two weeks, so that an email comes about a week before a deadline, or earlier.

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from cms.models import WeeklyEmailPreference
-from governance.privacy.hiding.matching import TextMatcher
+from governance.models.hiding.matching import TextMatcher
 from governance.privacy.subject_access import Period, SearchMatch
 from signpost.dates import format_date
 

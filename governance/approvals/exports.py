@@ -17,6 +17,7 @@ from governance.coproduction import exports as coproduction_exports
 from governance.coproduction import selectors as coproduction_selectors
 from governance.coproduction.tally import Tally, take_tally
 from governance.core.files import snapshot_html
+from governance.core.redaction import report_files
 from governance.decisions import follow_up
 from governance.documents import implications, text_diff
 from governance.documents.text_diff import Difference
@@ -41,10 +42,9 @@ from governance.models import (
     Workshop,
 )
 from governance.models.decisions.decision import DecisionQuerySet
+from governance.models.hiding.reader import stored_value
 from governance.plan import target_checks
 from governance.plan.exports import dropped_actions
-from governance.privacy.hiding.reader import stored_value
-from governance.privacy.redaction import report_files
 from governance.rules import exempt_information
 from governance.states import ConditionState, Outcome
 from signpost.comparison.outline import tabulate_changes

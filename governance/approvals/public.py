@@ -10,12 +10,12 @@ from django.db.models import Count, Q, QuerySet, prefetch_related_objects
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.approvals import selectors as approval_selectors
-from governance.approvals.route_choice import RouteChooser
 from governance.decisions import follow_up
 from governance.decisions.public.decision_records import is_open
 from governance.documents import approval_status
+from governance.documents import routes as draft_routes
 from governance.documents import selectors as document_selectors
+from governance.documents.routes import RouteChooser
 from governance.models import CLOSED, AgendaItem, Body, Decision, Edition, Meeting, Passage, Submission, Workshop
 from governance.models.decisions.decision import DecisionQuerySet
 from governance.rules import approval_routes
@@ -104,7 +104,7 @@ def load_route_outline(edition: Edition) -> RouteOutline:
 def _load_outlines(editions: Collection[Edition]) -> dict[int, RouteOutline]:
     rounds = Passage.objects.filter(edition__in=editions).annotate(snapshot_count=Count("edition__pins"))
     passages = {passage.edition_id: passage for passage in rounds.order_by("number")}
-    workshops = approval_selectors.get_workshops(editions)
+    workshops = draft_routes.get_workshops(editions)
     discussions = _load_discussions(editions)
     submissions = _load_submissions(passages.values())
     body_ids = {stage.body for passage in passages.values() for stage in approval_routes.stages(passage)}

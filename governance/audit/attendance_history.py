@@ -6,7 +6,7 @@ from typing import Any
 
 from governance.audit.field_changes import Line
 from governance.models import Attendance, LedgerEntry, Meeting
-from governance.privacy.hiding.reader import unredacted
+from governance.models.hiding.reader import unredacted
 
 
 def add_headcount_changes(meeting: Meeting, lines: list[Line]) -> list[Line]:

@@ -28,7 +28,7 @@ from governance.models import (
     SubmittedUpdate,
     Withholding,
 )
-from governance.privacy.hiding.reader import public_redactor, redaction_notice, unredacted
+from governance.models.hiding.reader import public_redactor, redaction_notice, unredacted
 from signpost.database.erasure import ERASED
 
 

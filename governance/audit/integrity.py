@@ -26,7 +26,7 @@ from governance.documents import approval_status, snapshot_format
 from governance.documents.actions import snapshots
 from governance.documents.pages import GovernedPage
 from governance.models import Edition, Erasure, KeptFile, LedgerEntry, LedgerPayload, Pin, PinnedFile
-from governance.privacy.hiding.reader import unredacted
+from governance.models.hiding.reader import unredacted
 from governance.verify import is_sha256
 
 

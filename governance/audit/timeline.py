@@ -32,7 +32,7 @@ from governance.models import (
     TextCorrection,
     ThemeSource,
 )
-from governance.privacy.hiding.kinds import KINDS_BY_CATEGORY
+from governance.models.hiding.kinds import KINDS_BY_CATEGORY
 
 
 class Category(NamedTuple):

@@ -8,7 +8,7 @@ from django.template.defaultfilters import pluralize
 from governance.coproduction.comments import Source
 from governance.coproduction.tally import Counts, Tally
 from governance.models import Edition, FeedbackTheme
-from governance.privacy.hiding.reader import redact_for_reader
+from governance.models.hiding.reader import redact_for_reader
 from signpost.dates import format_date
 from signpost.exports.outline import Paragraph, Part, Table
 

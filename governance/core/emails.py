@@ -15,7 +15,7 @@ from governance.core import permissions
 from governance.core.ledger import visibility
 from governance.core.ledger.serializers import subject_of
 from governance.models import OPEN_STATES, Decision, Edition, Paper, Person, Post, Submission
-from governance.privacy.hiding.reader import Redactor, unredacted
+from governance.models.hiding.reader import Redactor, unredacted
 from governance.states import GRANTING, ConditionState, EditionState
 from signpost.dates import format_date
 from signpost.mail import send_notification

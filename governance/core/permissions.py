@@ -242,3 +242,11 @@ def _partnerships(on: date) -> QuerySet[Body]:
 
 def _at_body_or_council_wide(body: Body | None) -> Q:
     return Q(body=body) | Q(body=None, post__in=COUNCIL_WIDE)
+
+
+def validate_officer(by: Person) -> list[str]:
+    appointments = Appointment.objects.on(timezone.localdate()).filter(post__in=INFORMATION_POSTS, person=by)
+    if appointments.exists():
+        return []
+    message = "Only the data protection officer or the monitoring officer can do this."
+    return [ErrorDetail(message, code="not_data_protection_officer")]

@@ -14,8 +14,8 @@ from governance.decisions.conditions import agenda_items
 from governance.documents import approval_status
 from governance.models import Basis, Condition, Decision, Passage
 from governance.models.decisions.decision import OUTSIDE_A_MEETING
-from governance.privacy.hiding.reader import public_redactor, unredacted
-from governance.privacy.hiding.related_rows import repeat_scopes
+from governance.models.hiding.reader import public_redactor, unredacted
+from governance.models.hiding.related_rows import repeat_scopes
 from governance.rules import attendance, exempt_information, voting
 from governance.rules.dates import format_moment
 from governance.states import GRANTING, ConditionState, EditionState, Outcome

@@ -10,8 +10,8 @@ from governance.core.ledger.corrections import format_note, is_different
 from governance.decisions import follow_up
 from governance.meetings import details
 from governance.models import DateCorrection, Decision, Meeting, MeetingAction
+from governance.models.hiding.reader import unredacted
 from governance.models.meeting_fields import MINUTED_FIELDS
-from governance.privacy.hiding.reader import unredacted
 from governance.rules import exempt_information, voting
 from signpost.dates import format_date_time
 

@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from governance.core.ledger.serializers import subject_of
 from governance.models import Condition, Decision, Passage
-from governance.privacy.hiding.hidden import withheld
+from governance.models.hiding.hidden import withheld
 from governance.rules import exempt_information
 from governance.states import ConditionState, EditionState
 

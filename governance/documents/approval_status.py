@@ -16,7 +16,7 @@ from wagtail.models import Page, Revision
 from governance.core.ledger import chain
 from governance.documents import amendments, snapshot_format
 from governance.models import CLOSED, OPEN_STATES, CallIn, Condition, Decision, Edition, Passage, Pin, Submission
-from governance.privacy.hiding.reader import redacted
+from governance.models.hiding.reader import redacted
 from governance.rules import approval_routes
 from governance.states import HAS_MET, ConditionState, EditionState, SubmissionState
 from signpost.errors import ErrorDetail

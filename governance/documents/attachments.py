@@ -25,10 +25,10 @@ from wagtail.permissions import policy_registry
 from wagtail.query import PageQuerySet
 
 from governance.core.permissions import PERMISSION, holds_information_post
+from governance.core.redaction import permissions as redaction_permissions
 from governance.documents import serializers
 from governance.documents.pages import GovernedPage
-from governance.privacy.hiding.reader import current_officer, is_file_withheld
-from governance.privacy.redaction import permissions as redaction_permissions
+from governance.models.hiding.reader import current_officer, is_file_withheld
 from signpost.caching.lookups import cache_until_changed
 from signpost.caching.page_tree import filter_public, get_restricted_page_ids, private_pages_q
 from signpost.pages.privacy import get_editable_pages, get_viewable_pages

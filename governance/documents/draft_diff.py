@@ -10,7 +10,7 @@ from wagtail.models import Page, Revision
 from governance.core.ledger.canonical_json import canonical
 from governance.documents import snapshot_format, text_diff
 from governance.models import Edition, Pin, TextCorrection
-from governance.privacy.hiding.reader import stored_value
+from governance.models.hiding.reader import stored_value
 
 _WORD_BREAK = re.compile(r"</?(?:p|br|li|t[dh]|h\d)\b[^>]*>")
 # The rich text editor's random ID for a paragraph, as it appears in JSON.

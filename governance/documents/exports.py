@@ -10,14 +10,13 @@ from django.utils import timezone
 from django.utils.html import format_html
 
 from governance.core.files import snapshot_html
-from governance.documents import approval_status, draft_diff
-from governance.documents import corrections as correction_selectors
+from governance.core.redaction import permissions as redaction_permissions
+from governance.documents import approval_status, corrections, draft_diff
 from governance.documents import selectors as document_selectors
 from governance.evidence import snapshot as sef_snapshot
 from governance.meetings.exports import formatting
 from governance.models import CLOSED, Edition, Pin, Submission
-from governance.privacy.hiding.reader import stored_value
-from governance.privacy.redaction import permissions as redaction_permissions
+from governance.models.hiding.reader import stored_value
 from governance.states import EditionState
 from signpost.dates import format_date
 from signpost.exports.outline import CONTROL_ATTRIBUTE, GENERATED, Cover, Outline
@@ -71,7 +70,7 @@ def _build_cover(edition: Edition, public: document_selectors.PublicEdition | No
 
 
 def _describe_version(adopted: Pin | None) -> str:
-    return correction_selectors.describe_corrections(adopted) or "Approved version."
+    return corrections.describe_corrections(adopted) or "Approved version."
 
 
 def _describe_public(public: document_selectors.PublicEdition) -> str:

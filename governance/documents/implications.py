@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from governance.documents import draft_diff
 from governance.models import Body, Edition, Implication, ImplicationType, Meeting, Pin, RouteStage, Submission
-from governance.privacy.hiding.reader import Redactor, redacted
+from governance.models.hiding.reader import Redactor, redacted
 from governance.states import EditionState
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail

@@ -24,13 +24,13 @@ from wagtail.locks import BaseLock
 from wagtail.models import COMMENTS_RELATION_NAME, Page, Revision
 
 from governance.core.files import snapshot_html
+from governance.core.redaction import permissions as redaction_permissions
 from governance.documents import amendments, approval_status, serializers
 from governance.documents.drafting.permissions import writes_for_lead
 from governance.documents.drafting.selectors import is_open_to_editors
 from governance.documents.permissions import GovernedPagePermissions
 from governance.models import Edition, Pin
-from governance.privacy.hiding import reader
-from governance.privacy.redaction import permissions as redaction_permissions
+from governance.models.hiding import reader
 from governance.states import CORRECTABLE, EditionState
 from signpost.database.erasure import ERASED
 from signpost.errors import ErrorDetail

@@ -7,9 +7,9 @@ from django.db.models import QuerySet
 from wagtail.models import Page
 from wagtail.permission_policies.pages import PagePermissionPolicy
 
+from governance.core.redaction import permissions as redaction_permissions
 from governance.documents import approval_status
 from governance.models import Edition
-from governance.privacy.redaction import permissions as redaction_permissions
 from signpost.pages.permissions import BasePagePermissions
 
 

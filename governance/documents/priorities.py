@@ -11,7 +11,7 @@ from difflib import SequenceMatcher
 from bs4 import BeautifulSoup, Tag
 
 from governance.models import Pin, StoredPriority
-from governance.privacy.hiding.reader import stored_value
+from governance.models.hiding.reader import stored_value
 
 _BLOCK_START = "<ol><li><strong>"
 

@@ -4,7 +4,7 @@ from django.db.models import Q, QuerySet
 
 from governance.documents.next_edition import remove_years
 from governance.models import Document, Edition
-from governance.privacy.hiding.reader import Redactor
+from governance.models.hiding.reader import Redactor
 
 # The ledger entry of the edition for which the lead officer chose the document's name, whether or not it changed.
 NAME_CHOSEN = "edition.name_chosen"

@@ -10,7 +10,7 @@ from typing import Any
 
 from governance.core.ledger.canonical_json import canonical
 from governance.models import Pin
-from governance.privacy.hiding.reader import stored_value
+from governance.models.hiding.reader import stored_value
 from signpost.database.erasure import ERASED
 
 # Add a version, starting at 3, when existing rows get a value for a new field. Map the field's path in the content to

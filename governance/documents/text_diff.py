@@ -11,7 +11,7 @@ from django.db.models import Q
 from governance.documents import approval_status, snapshot_format
 from governance.models import Basis, Body, Decision, Pin, PlanYear, Submission, Workshop
 from governance.models.decisions.decision import DecisionQuerySet
-from governance.privacy.hiding.reader import is_field_withheld
+from governance.models.hiding.reader import is_field_withheld
 from governance.states import Outcome
 from signpost.comparison.blocks import Table
 from signpost.comparison.changes import Comparison, Paragraph, Section

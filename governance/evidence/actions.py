@@ -27,7 +27,7 @@ from governance.models import (
     Post,
     Priority,
 )
-from governance.privacy.hiding.reader import stored_value
+from governance.models.hiding.reader import stored_value
 from governance.states import CORRECTABLE, EditionState
 from signpost.errors import ErrorDetail
 

@@ -11,7 +11,7 @@ from django.utils import timezone
 from governance.documents.approval_status import PublicAccess
 from governance.evidence import selectors
 from governance.models import AgendaItem, Document, Edition, Finding, Judgement, Paper, Submission
-from governance.privacy.hiding.reader import redacted
+from governance.models.hiding.reader import redacted
 from signpost.dates import format_date
 
 _WORST_FIRST = (Judgement.Rating.IMPROVE, Judgement.Rating.DEVELOPING, Judgement.Rating.STRENGTH)

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from governance.evidence import changes, snapshot
 from governance.models import Edition, Pin
-from governance.privacy.hiding.reader import is_field_withheld, redacted
+from governance.models.hiding.reader import is_field_withheld, redacted
 from signpost.exports.outline import Paragraph, Part, Table, paragraphs
 
 

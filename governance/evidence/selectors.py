@@ -21,7 +21,7 @@ from governance.models import (
     NationalDocument,
     Priority,
 )
-from governance.privacy.hiding.reader import is_field_withheld, redacted
+from governance.models.hiding.reader import is_field_withheld, redacted
 
 
 @dataclass(frozen=True, slots=True)

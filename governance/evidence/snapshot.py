@@ -13,7 +13,7 @@ from django.template.loader import render_to_string
 from django.utils.safestring import SafeString, mark_safe
 
 from governance.models import Edition, Judgement, Pin
-from governance.privacy.hiding.reader import stored_value
+from governance.models.hiding.reader import stored_value
 from governance.states import EditionState
 
 HEADING = mark_safe("<h2>How we judge ourselves</h2>")

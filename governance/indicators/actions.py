@@ -15,6 +15,7 @@ from django.utils import timezone
 
 from governance.core.ledger import chain
 from governance.core.ledger.actors import Actor
+from governance.core.redaction.actions import send_changed_signals
 from governance.exceptions import ActionError, raise_if_errors
 from governance.indicators import budgets, forecasts
 from governance.indicators.areas import NO_COUNCIL, Area, get_council, list_codes
@@ -26,8 +27,7 @@ from governance.indicators.permissions import validate_editor, validate_reporter
 from governance.indicators.publication import list_revisions, set_import_dates, validate_release_date
 from governance.indicators.values import LOCAL_RELEASE, add_label, format_reading, is_small_count, validate_value
 from governance.models import Indicator, Reading
-from governance.privacy.hiding.reader import unredacted
-from governance.privacy.redaction.actions import send_changed_signals
+from governance.models.hiding.reader import unredacted
 from signpost.errors import ErrorDetail
 
 DFE = "Department for Education"

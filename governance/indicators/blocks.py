@@ -10,7 +10,7 @@ from wagtail import blocks
 
 from governance.indicators import charts, selectors
 from governance.models import Indicator
-from governance.privacy.hiding.reader import as_the_public
+from governance.models.hiding.reader import as_the_public
 from signpost.blocks import LiveBlock
 
 

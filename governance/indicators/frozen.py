@@ -15,7 +15,7 @@ from governance.indicators.periods import Period
 from governance.indicators.series import Line, Point, Series
 from governance.indicators.values import SUPPRESSED, SYMBOLS, Unit, is_small_count
 from governance.models import Indicator
-from governance.privacy.hiding.reader import redact_for_reader
+from governance.models.hiding.reader import redact_for_reader
 
 # Marks a copy that is judged against the plan's opening figure, and provisionally once the plan has ended.
 # A copy without it keeps the verdicts that it was published with.

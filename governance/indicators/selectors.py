@@ -16,7 +16,7 @@ from governance.indicators.publication import as_published
 from governance.indicators.series import Line, Point, Series, project
 from governance.indicators.values import LOCAL_RELEASE, format_value, is_small_count, suppress
 from governance.models import Indicator, Reading
-from governance.privacy.hiding.reader import unredacted
+from governance.models.hiding.reader import unredacted
 
 Level = Reading.Level
 

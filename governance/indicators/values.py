@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from decimal import ROUND_HALF_UP, Decimal
 
 from governance.models import Indicator, Reading
-from governance.privacy.hiding.small_counts import is_small
+from governance.models.hiding.small_counts import is_small
 from signpost.errors import ErrorDetail
 
 Unit = Indicator.Unit

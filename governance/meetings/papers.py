@@ -8,16 +8,16 @@ from django.utils import timezone
 
 from governance.core.files import storage
 from governance.core.ledger.serializers import subject_of
+from governance.core.redaction import report_files
+from governance.core.redaction.permissions import readers_of
 from governance.documents import approval_status, text_diff
 from governance.documents.actions import snapshots
 from governance.documents.text_diff import Difference
 from governance.models import CLOSED, AgendaItem, Decision, KeptFile, Meeting, Paper, Pin, Submission, Withholding
+from governance.models.hiding.paper_files import FILE_PART
+from governance.models.hiding.reader import Redactor, as_the_public
+from governance.models.hiding.related_rows import by_kind
 from governance.models.meetings import PaperQuerySet
-from governance.privacy.hiding.paper_files import FILE_PART
-from governance.privacy.hiding.reader import Redactor, as_the_public
-from governance.privacy.hiding.related_rows import by_kind
-from governance.privacy.redaction import report_files
-from governance.privacy.redaction.permissions import readers_of
 from governance.rules import approval_routes, attendance, exempt_information, terms_of_reference
 from governance.rules.notice_periods import ClearDays
 from governance.states import CALLED_OFF

@@ -9,7 +9,7 @@ from typing import Any, NoReturn, Self
 
 from django.db import models
 
-from governance.privacy.hiding import reader
+from governance.models.hiding import reader
 
 
 class UngovernedWriteError(TypeError):

@@ -9,9 +9,9 @@ from governance.models.base import Ledgered
 from governance.models.bodies import Person
 from governance.models.decisions.decision import Decision
 from governance.models.files import KeptFile
+from governance.models.hiding.matching import normalize_text
 from governance.models.meetings import Meeting
 from governance.models.snapshots import Pin
-from governance.privacy.hiding.matching import normalize_text
 from governance.states import CallInState, ConditionState
 from signpost.database.history import History
 

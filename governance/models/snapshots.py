@@ -5,7 +5,7 @@ from django.db import models
 from governance.models.base import AppendOnly, Ledgered
 from governance.models.bodies import Person
 from governance.models.documents import Edition
-from governance.privacy.hiding import stored_counts
+from governance.models.hiding import stored_counts
 from signpost.database.history import History
 from signpost.dates import format_date_time
 

@@ -6,8 +6,8 @@ from django.utils import timezone
 
 from governance.models.base import Ledgered
 from governance.models.bodies import Person
-from governance.privacy.hiding.columns import WITHHELD
-from governance.privacy.hiding.paper_files import FILE_PART
+from governance.models.hiding.columns import WITHHELD
+from governance.models.hiding.paper_files import FILE_PART
 from signpost.database.history import History
 from signpost.dates import format_date
 

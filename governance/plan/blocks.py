@@ -6,9 +6,9 @@ from django.db.models import Q, QuerySet
 from wagtail import blocks
 
 from governance.models import Priority
+from governance.models.hiding.reader import as_the_public
 from governance.plan import measures, selectors
 from governance.plan.progress import NO_UPDATE
-from governance.privacy.hiding.reader import as_the_public
 from signpost.blocks import LiveBlock
 
 

@@ -7,10 +7,10 @@ from django.db.models import Q
 from django.http import HttpRequest
 from django.utils import timezone
 
+from governance.core.redaction.permissions import OfficerRedactor
 from governance.models import Indicator, Measure, PlanYear, ReportingLink
 from governance.models.delivery.indicators import IndicatorQuerySet
 from governance.plan.selectors import current_year, plans_in_force
-from governance.privacy.redaction.permissions import OfficerRedactor
 from signpost.caching.lookups import cache_until_changed
 
 

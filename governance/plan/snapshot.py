@@ -17,8 +17,8 @@ from django.utils.safestring import SafeString, mark_safe
 
 from governance.core.ledger.corrections import CORRECTED, CORRECTED_IN_PUBLIC
 from governance.models import Ambition, Measure, Milestone, Pin, PlanAction, PlanYear, Priority
+from governance.models.hiding.reader import unredacted
 from governance.plan.measures import build_trajectory, describe_revision, list_earlier_measures, list_measures
-from governance.privacy.hiding.reader import unredacted
 from signpost.errors import ErrorDetail
 
 Row = dict[str, Any]

@@ -14,7 +14,7 @@ from governance.core.ledger.serializers import subject_of
 from governance.documents.priorities import list_priorities
 from governance.documents.selectors import load_overviews
 from governance.models import Document, Pin, Priority
-from governance.privacy.hiding.reader import as_the_public
+from governance.models.hiding.reader import as_the_public
 
 
 @dataclass(frozen=True, slots=True)

@@ -57,7 +57,7 @@ class Trajectory:
     unit: str
 
     def __str__(self) -> str:
-        """Return the wording for a snapshot. `governance.privacy.hiding.indicators` looks for its first word."""
+        """Return the wording for a snapshot. `governance.models.hiding.indicators` looks for its first word."""
         if not self.direction and len(self.targets) == 1:
             return f"baseline {self.baseline.text}, target {self.targets[0].text}"
         return f"baseline {self.baseline.text}, target {', then '.join(map(str, self.targets))}. {self.aim}".strip()

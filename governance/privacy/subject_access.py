@@ -34,14 +34,14 @@ from governance.models import (
     Reviewer,
     SubmittedUpdate,
 )
+from governance.models.hiding.kinds import KINDS
+from governance.models.hiding.matching import TextMatcher
+from governance.models.hiding.reader import unredacted
+from governance.models.hiding.related_rows import by_kind
 from governance.privacy import page_comments
 from governance.privacy.erasure import governed
 from governance.privacy.erasure.mentions import build_name_matchers, is_searchable
 from governance.privacy.erasure.occurrences import Occurrence
-from governance.privacy.hiding.kinds import KINDS
-from governance.privacy.hiding.matching import TextMatcher
-from governance.privacy.hiding.reader import unredacted
-from governance.privacy.hiding.related_rows import by_kind
 from signpost.database.erasure import ERASED
 
 # Other apps add their matches. Each hook takes the matchers and the (first, last) days of the period.

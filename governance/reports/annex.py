@@ -4,9 +4,9 @@ from dataclasses import replace
 from datetime import date
 
 from governance.models import Access, AgendaItem, BoardReport, Body
+from governance.models.hiding.figures import read_figures_as
+from governance.models.hiding.reader import as_the_public, redacted
 from governance.plan.scorecard import Scorecard
-from governance.privacy.hiding.figures import read_figures_as
-from governance.privacy.hiding.reader import as_the_public, redacted
 from governance.reports import risks, scorecard
 from governance.reports.selectors import Scope, get_scope
 from governance.rules import exempt_information

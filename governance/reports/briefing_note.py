@@ -6,7 +6,7 @@ from datetime import date
 
 from governance.meetings.exports import formatting
 from governance.models import BoardReport, Document
-from governance.privacy.hiding.reader import as_the_public, redacted
+from governance.models.hiding.reader import as_the_public, redacted
 from governance.reports import annex, sections, selectors
 from governance.reports.note import documents, figures, plan
 from governance.reports.note.paragraphs import GeneratedParagraph, apply_edits

@@ -5,11 +5,11 @@ from datetime import date
 
 from governance.indicators.series import Series
 from governance.models import BoardReport, PlanYear, ReportingRound
+from governance.models.hiding.reader import as_the_public, redacted
 from governance.plan import measures
 from governance.plan import selectors as plan_selectors
 from governance.plan.progress import STATUS_LABELS, PriorityProgress
 from governance.plan.scorecard import Scorecard
-from governance.privacy.hiding.reader import as_the_public, redacted
 from governance.reports import annex, attention, plan_sections, scorecard, sections, selectors, status_changes
 from governance.reports.round_status import RoundStatus, is_concern
 from governance.reports.selectors import Scope, get_scope

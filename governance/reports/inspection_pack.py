@@ -14,10 +14,10 @@ from governance.core.files import storage
 from governance.core.ledger import chain
 from governance.core.ledger.actors import Actor, Command
 from governance.core.ledger.serializers import subject_of
+from governance.core.redaction import report_files
 from governance.documents.selectors import DocumentOverview
 from governance.models import Decision, LedgerEntry
-from governance.privacy.hiding.reader import as_the_public
-from governance.privacy.redaction import report_files
+from governance.models.hiding.reader import as_the_public
 from governance.reports import actions, pack_contents, pack_index
 from governance.reports.pack_contents import Item
 from governance.rules import exempt_information

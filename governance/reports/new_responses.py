@@ -6,7 +6,7 @@ from governance.core import permissions
 from governance.exceptions import raise_if_errors
 from governance.meetings.exports import agenda, formatting
 from governance.models import AgendaItem, Meeting, Paper, Person, Post
-from governance.privacy.hiding.reader import as_the_public
+from governance.models.hiding.reader import as_the_public
 from governance.reports.actions import attach_report, render_paper
 from governance.scrutiny import earlier_business, selectors
 from signpost.dates import format_date

@@ -9,10 +9,10 @@ from itertools import groupby
 from django.db.models import Max
 from wagtail import hooks
 
-from governance.approvals.selectors import public_workshops
 from governance.bodies import presenters as body_presenters
 from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import selectors as document_selectors
+from governance.documents.routes import public_workshops
 from governance.documents.selectors import DocumentOverview
 from governance.indicators.selectors import load_series
 from governance.meetings.minutes.exports import minutes

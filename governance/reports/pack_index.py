@@ -7,10 +7,10 @@ from datetime import date
 from django.template.defaultfilters import pluralize
 from django.utils.text import capfirst
 
+from governance.models.hiding.reader import as_the_public
 from governance.plan import measures
 from governance.plan.scorecard import Scorecard, get_scorecard
 from governance.plan.selectors import priorities_with_progress
-from governance.privacy.hiding.reader import as_the_public
 from governance.reports import outturn, pack_contents, scorecard, sections, selectors
 from governance.reports.pack_contents import Contents, Item
 from governance.verify import PACK_FILE_LIST

@@ -8,12 +8,12 @@ from django.db.models import Q
 from django.utils import timezone
 
 from governance.approvals.prior_approvals import selectors as prior_approvals
-from governance.approvals.selectors import public_workshops
 from governance.audit import versions
 from governance.bodies import presenters as body_presenters
 from governance.coproduction import selectors as coproduction_selectors
 from governance.core.files import snapshot_html
-from governance.documents import corrections as correction_selectors
+from governance.documents import corrections
+from governance.documents.routes import public_workshops
 from governance.documents.selectors import DocumentOverview
 from governance.evidence import changes as evidence_changes
 from governance.evidence import snapshot as sef_snapshot
@@ -58,7 +58,7 @@ def document(shelf: DocumentOverview) -> Outline:
     parts += paragraphs(edition.age_notice(shelf.on))
     if shelf.text:
         parts += [
-            *paragraphs(correction_selectors.describe_corrections(shelf.text)),
+            *paragraphs(corrections.describe_corrections(shelf.text)),
             PinnedText(snapshot_html.with_embedded_images(shelf.text)),
             Paragraph(shelf.text.public_fingerprint or "Withheld", "Document hash (SHA-256)"),
         ]

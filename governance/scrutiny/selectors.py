@@ -10,12 +10,12 @@ from django.db.models.functions import TruncDate
 from django.utils import timezone
 
 from governance.core.ledger import corrections
+from governance.core.redaction import report_files
 from governance.models import AgendaItem, Body, LegalKind, Meeting, MeetingAction, PlanAction, ResponseAttachment, Terms
+from governance.models.hiding.reader import stored_value
 from governance.models.meetings import MET
 from governance.models.work_programme import FROM_SCRUTINY
 from governance.plan.selectors import public_actions
-from governance.privacy.hiding.reader import stored_value
-from governance.privacy.redaction import report_files
 from governance.states import TO_COME
 
 RECENT_MEETINGS = 5

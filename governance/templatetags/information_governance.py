@@ -6,7 +6,7 @@ from django.urls import reverse
 from django.utils.html import format_html
 
 from governance.core.ledger.serializers import subject_of
-from governance.privacy.hiding.reader import public_redactor
+from governance.models.hiding.reader import public_redactor
 from governance.ui.base import is_information_officer
 
 register = template.Library()

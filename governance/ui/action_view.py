@@ -6,8 +6,7 @@ from typing import Any
 from django.core.exceptions import PermissionDenied
 from django.http import HttpResponse
 
-from governance.core.permissions import validate_partnership_officer
-from governance.privacy.actions.erase import validate_officer
+from governance.core.permissions import validate_officer, validate_partnership_officer
 from governance.ui.base import READ_ONLY_MESSAGE, can_view_governance, get_current_person, is_information_officer
 from governance.ui.base_forms import BaseActionForm
 from signpost.screens.action_view import ActionView

@@ -13,10 +13,9 @@ from django.views.decorators.http import require_http_methods, require_POST
 from wagtail.admin import messages
 from wagtail.admin.auth import permission_required
 
-from governance.core.permissions import PERMISSION
+from governance.core.permissions import PERMISSION, validate_officer
 from governance.exceptions import ActionError
 from governance.models import Person
-from governance.privacy.actions.erase import validate_officer
 from signpost.errors import ErrorDetail
 from signpost.screens.action_view import Crumb, build_breadcrumbs
 

@@ -8,14 +8,14 @@ from django.core.exceptions import ValidationError
 from wagtail.models import Page
 
 from governance.core.files import snapshot_html
+from governance.core.redaction.actions import on_other_agendas
+from governance.core.redaction.permissions import can_open_files, can_read_draft
 from governance.documents import serializers
 from governance.documents.pages import GovernedPage
 from governance.meetings.packs.content import get_extension, list_files
 from governance.meetings.packs.file_warnings import check_stored_file
 from governance.models import CLOSED, AgendaItem, Edition, KeptFile, Paper, Pin, PinnedFile
-from governance.privacy.hiding.reader import current_officer
-from governance.privacy.redaction.actions import on_other_agendas
-from governance.privacy.redaction.permissions import can_open_files, can_read_draft
+from governance.models.hiding.reader import current_officer
 from signpost.hidden_content.check import Finding, check_file
 from signpost.hidden_content.forms import HiddenContentMixin
 

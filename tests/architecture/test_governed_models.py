@@ -14,7 +14,7 @@ from governance.core.ledger import registry as ledger_registry
 from governance.core.ledger import triggers
 from governance.core.ledger.registry import Mutability
 from governance.models.base import AppendOnly, GovernedQuerySet, Ledgered
-from governance.privacy.hiding.kinds import KINDS
+from governance.models.hiding.kinds import KINDS
 from tests.databases import ROOT
 
 GOVERNANCE = ROOT / "governance"

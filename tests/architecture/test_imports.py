@@ -14,8 +14,6 @@ SCREENS = {"admin", "public", "views", "hooks", "ui", "overview"}
 ENTRY_POINTS = {"apps", "management", "middleware", "templatetags", "urls", "wagtail_hooks"}
 # A feature's files draw on other features, as its screens do.
 FILES = {"exports", "imports"}
-# Privacy has three layers: every model hides text, every feature asks who may read it, and erasure uses every feature.
-LAYERS = {"governance.privacy.hiding": "models", "governance.privacy.redaction": "redaction"}
 
 
 @pytest.fixture(scope="module")
@@ -31,11 +29,6 @@ def _is_screen(module):
 
 def _is_layered(module):
     return not _is_screen(module) and FILES.isdisjoint(module.split(".")[2:])
-
-
-def _get_layer(module):
-    names = module.split(".")
-    return LAYERS.get(".".join(names[:3]), names[1])
 
 
 def _list_imports(graph, app):
@@ -60,8 +53,8 @@ def test_logic_never_imports_a_screen(graph, app):
 def test_the_logic_of_features_is_layered(graph, app):
     uses = defaultdict(set)
     for importer, imported in _list_imports(graph, app):
-        feature = _get_layer(importer)
-        used = _get_layer(imported)
+        feature = importer.split(".")[1]
+        used = imported.split(".")[1]
         if feature != used and _is_layered(importer) and _is_layered(imported):
             uses[feature].add(used)
 

@@ -4,12 +4,12 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
+from governance.core.redaction import actions as redaction_actions
+from governance.core.redaction.permissions import OfficerRedactor
 from governance.decisions.actions import confirm
 from governance.decisions.public import decision_list
 from governance.models import Decision, Post, Withholding
-from governance.privacy.hiding.reader import as_officer
-from governance.privacy.redaction import actions as redaction_actions
-from governance.privacy.redaction.permissions import OfficerRedactor
+from governance.models.hiding.reader import as_officer
 from governance.ui.public.cache import cache_as_public
 from tests.factories import governance as making
 

@@ -10,7 +10,7 @@ from django.db.models.functions import Concat, Trim
 from cms.models import User
 from governance.bodies import access
 from governance.models import Appointment, Membership, Person
-from governance.privacy.hiding.reader import unredacted
+from governance.models.hiding.reader import unredacted
 from signpost.caching.lookups import cache_until_changed
 
 

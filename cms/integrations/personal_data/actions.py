@@ -18,9 +18,10 @@ from cms.integrations.personal_data.mentions import ContactMention, FileMention,
 from cms.integrations.personal_data.places import is_directory_place, split_place, to_label
 from cms.integrations.personal_data.rules import get_readable_comments
 from cms.integrations.personal_data.writing import sign, write_occurrences
+from governance.core.permissions import validate_officer
 from governance.exceptions import raise_if_errors
 from governance.models import Person
-from governance.privacy.actions.erase import request_name_erasure, validate_officer
+from governance.privacy.actions.erase import request_name_erasure
 from governance.privacy.erasure import governed
 from governance.privacy.erasure.leftovers import finish_erasure
 from governance.privacy.erasure.mentions import Mention, build_name_matchers

@@ -10,8 +10,8 @@ from wagtail.coreutils import find_available_slug
 from wagtail.models import Page, Revision
 
 from cms.integrations.personal_data.places import Places, get_place
+from governance.models.hiding.matching import read_address
 from governance.privacy.erasure.occurrences import Form, Occurrence
-from governance.privacy.hiding.matching import read_address
 from localoffer.models import Service, ServiceSlug
 
 

@@ -10,7 +10,7 @@ from django.db.models import F
 from django.utils import timezone
 
 from cms.integrations.personal_data.places import Places
-from governance.privacy.hiding.matching import normalize_text
+from governance.models.hiding.matching import normalize_text
 from localoffer.lib.contacts import is_named_after, is_personal_name, strip_titles
 from localoffer.match_keys import phone_keys
 from localoffer.models import Claim, Contact, Organization, PatchRow, Phone, PlanRow, Service

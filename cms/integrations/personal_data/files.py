@@ -16,9 +16,9 @@ from cms.launch.site_import import stored_copies
 from cms.models import FileText, SiteImport
 from governance.core.files.text import read_file_text
 from governance.core.ledger.serializers import subject_of
+from governance.models.hiding.matching import TextMatcher
 from governance.privacy.erasure.leftovers import queue_deletion
 from governance.privacy.erasure.occurrences import may_mention
-from governance.privacy.hiding.matching import TextMatcher
 from governance.privacy.subject_access import Period, SearchMatch
 from governance.ui.record_urls import get_record_url
 from localoffer.models import ImportPlan

@@ -11,8 +11,8 @@ from cms.integrations.personal_data.mentions import ContactMention, SiteSearch
 from cms.integrations.personal_data.places import to_subject
 from cms.integrations.personal_data.registry import get_date
 from cms.integrations.personal_data.rules import get_readable_comments
+from governance.models.hiding.matching import TextMatcher
 from governance.privacy.erasure.mentions import Mention, Record
-from governance.privacy.hiding.matching import TextMatcher
 from governance.privacy.subject_access import Period, SearchMatch
 from localoffer.match_keys import phone_keys
 from localoffer.models import Comment

@@ -17,10 +17,10 @@ from cms.integrations.personal_data.places import Places, get_noun, get_place
 from cms.integrations.personal_data.registry import OLD_PAGE_COPY, find_cells, get_rule, is_in_directory
 from cms.integrations.personal_data.rules import Action
 from cms.models import OldFile, OldPage
+from governance.models.hiding.matching import Edit, TextMatcher, has_letters
 from governance.privacy.erasure.cells import Cell
 from governance.privacy.erasure.mentions import Mention, Record, build_mention, merge_mentions
 from governance.privacy.erasure.occurrences import Form, Occurrence, find_occurrences, may_mention
-from governance.privacy.hiding.matching import Edit, TextMatcher, has_letters
 from localoffer.match_keys import phone_keys
 from localoffer.models import Location, Organization, PlanRow, Service
 from localoffer.privacy.masking import must_be_whole

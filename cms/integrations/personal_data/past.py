@@ -11,8 +11,8 @@ from wagtail.log_actions import log
 from wagtail.models import ModelLogEntry, Site
 
 from cms.integrations.personal_data.places import Places
+from governance.core.permissions import validate_officer
 from governance.models import ErasureRequest
-from governance.privacy.actions.erase import validate_officer
 from governance.privacy.erasure.governed import describe_record
 from governance.privacy.erasure.mentions import Record
 from governance.privacy.erasure.scope import row_of

@@ -16,10 +16,10 @@ from wagtail.search.index import Indexed, insert_or_update_object
 from cms.integrations.personal_data.registry import OLD_PAGE_COPY, get_rule, is_in_directory
 from cms.integrations.personal_data.rules import Action
 from governance.models import Person
+from governance.models.hiding.matching import apply_edits
 from governance.privacy.erasure.cells import Cell, write_cell
 from governance.privacy.erasure.leftovers import delete_leftovers, queue_deletion, run_after_commit
 from governance.privacy.erasure.occurrences import Occurrence, group_edits
-from governance.privacy.hiding.matching import apply_edits
 from localoffer.listings.provenance import ERASED_REASON, erased_change_reason
 from localoffer.models import GuidePage, Phone, ServiceSlug
 from localoffer.search.documents import GUIDE

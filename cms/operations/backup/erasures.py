@@ -6,8 +6,8 @@ It reads what each one records anyway, so the code that erases does not need to 
 from wagtail.log_actions import LogActionRegistry, log
 from wagtail.models import ModelLogEntry, PageLogEntry, Site
 
+from governance.core.redaction.removals import REMOVALS
 from governance.models import LedgerEntry
-from governance.privacy.redaction.removals import REMOVALS
 from signpost.database.erasure import ERASURE_ACTION_PART
 
 BACKED_UP_ACTION = "signpost.backup.after_erasure"

@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from cms.operations.backup import restore_log
-from governance.privacy.actions.erase import validate_officer
+from governance.core.permissions import validate_officer
 from governance.ui.base import get_person
 from signpost.dates import format_date_time
 from signpost.home.tasks import Group, TaskRow

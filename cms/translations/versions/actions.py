@@ -15,7 +15,7 @@ from cms.translations.versions.publishing import take_down_private_versions
 from governance.documents import approval_status
 from governance.documents.priorities import Priority, list_priorities, read_priorities_blocks
 from governance.models import Edition
-from governance.privacy.hiding.reader import Redactor, as_the_public, unredacted
+from governance.models.hiding.reader import Redactor, as_the_public, unredacted
 from signpost.caching.sites import get_home_page
 
 EASY_READ = "easy-read"

@@ -4,10 +4,10 @@ from django.forms import model_to_dict
 from django.utils import timezone
 from django.utils.text import slugify
 
-from governance.approvals import selectors
 from governance.bodies.actions import base, registers, terms
 from governance.core.ledger import chain
 from governance.core.ledger.actors import Actor
+from governance.documents import routes
 from governance.documents.implications import HEALTH_INEQUALITIES, OFFERED_BY_DEFAULT
 from governance.exceptions import raise_if_errors
 from governance.models import Body, ImplicationType, LegalKind, Route, RouteStage
@@ -49,16 +49,16 @@ def create_default_route(
 
 def create_plan_route(*, by: Actor) -> None:
     """Copy the strategy route without its workshop, unless its first board already has such a route. Idempotent."""
-    strategy_route = selectors.workshop_routes().first()
+    strategy_route = routes.workshop_routes().first()
     stages = approval_routes.board_stages(strategy_route) if strategy_route else []
-    if not stages or selectors.routes_without_workshop(stages[0].body) or Route.objects.filter(name=PLAN_ROUTE_NAME):
+    if not stages or routes.routes_without_workshop(stages[0].body) or Route.objects.filter(name=PLAN_ROUTE_NAME):
         return
     copies = [model_to_dict(stage, exclude=["id", "route", "number"]) | {"body": stage.body} for stage in stages]
     registers.create_route(name=PLAN_ROUTE_NAME, stages=copies, by=by)
 
 
 def validate_default_route(*, by: Actor) -> list[str]:
-    if existing := selectors.workshop_routes().first():
+    if existing := routes.workshop_routes().first():
         message = f"Strategies already have a route that starts with a workshop: “{existing}”."
         return [ErrorDetail(message, code="route_exists")]
     return base.validate_register_access(by=by)

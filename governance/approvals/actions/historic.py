@@ -15,7 +15,7 @@ from governance.core.ledger.serializers import subject_of
 from governance.exceptions import raise_if_errors
 from governance.models import AgendaItem, Basis, Body, Decision, Document, Edition, Passage, Person, Submission
 from governance.models.decisions.decision import NOT_STATED
-from governance.privacy.hiding.hidden import withheld
+from governance.models.hiding.hidden import withheld
 from governance.signals import record_changed
 from governance.states import GRANTING, RESOLVABLE, EditionState, Outcome, SubmissionState
 from signpost.dates import format_date

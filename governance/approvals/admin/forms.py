@@ -6,8 +6,8 @@ from typing import Any
 from django import forms
 from django.db.models import QuerySet
 
-from governance.approvals import selectors
 from governance.coproduction import selectors as coproduction_selectors
+from governance.documents import routes as draft_routes
 from governance.documents import text_diff
 from governance.documents.admin import open_comments
 from governance.documents.admin.implication_forms import ImplicationReviewMixin
@@ -41,7 +41,7 @@ class SubmitForm(DraftAttachmentsMixin, ImplicationReviewMixin):
 
     def __init__(self, *args: Any, edition: Edition, routes: QuerySet[Route], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.fields["route"].initial = selectors.expected_route(edition)
+        self.fields["route"].initial = draft_routes.expected_route(edition)
         self.fields["recommendation"].initial = suggest_recommendation(edition)
         set_queryset(self, "route", routes)
         ask_about_groups_not_engaged(self, edition)
@@ -114,7 +114,7 @@ class SubmitPrivatelyForm(DraftAttachmentsMixin, ImplicationReviewMixin, _Commen
         self.ask_about_attachments(about)
         set_queryset(self, "route", Route.objects.order_by("name"))
         offer_valid_choices(self, "route", approval_routes.validate_route)
-        self.fields["route"].initial = selectors.expected_route(about)
+        self.fields["route"].initial = draft_routes.expected_route(about)
         self.fields["recommendation"].initial = suggest_recommendation(about)
 
 

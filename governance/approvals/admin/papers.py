@@ -9,13 +9,13 @@ from django.urls import reverse
 
 from governance.approvals import exports as cover_report
 from governance.core.files import snapshot_html
+from governance.core.redaction import permissions as redaction_permissions
+from governance.core.redaction import report_files
 from governance.documents import exports as edition_export
 from governance.documents.admin.views import get_crumb
 from governance.meetings.draft_papers import selectors as draft_papers
 from governance.models import Submission
-from governance.privacy.hiding.reader import as_the_public, unredacted
-from governance.privacy.redaction import permissions as redaction_permissions
-from governance.privacy.redaction import report_files
+from governance.models.hiding.reader import as_the_public, unredacted
 from governance.rules import exempt_information
 from governance.ui.base import read_only_view, render_admin
 from signpost.exports.formats import available_formats

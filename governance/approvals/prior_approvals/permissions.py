@@ -4,8 +4,8 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from governance.core import permissions
+from governance.core.redaction.permissions import can_open_files
 from governance.models import Appointment, Body, Person, Post, PriorApproval
-from governance.privacy.redaction.permissions import can_open_files
 from signpost.errors import ErrorDetail
 
 

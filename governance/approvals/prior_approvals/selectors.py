@@ -6,10 +6,10 @@ from django.utils.text import slugify
 from governance.core.files import storage
 from governance.core.files.text import read_file_text
 from governance.core.ledger import chain
+from governance.core.redaction import report_files
 from governance.documents.approval_status import BEGUN
 from governance.models import Body, Document, Edition, KeptFile, PlanAction, PriorApproval
 from governance.plan import selectors as plan_selectors
-from governance.privacy.redaction import report_files
 
 
 def find_accepted(edition: Edition | None) -> PriorApproval | None:

@@ -6,7 +6,7 @@ from governance.approvals.text_corrections import emails, permissions, preview
 from governance.core.ledger import chain, corrections
 from governance.core.permissions import validate_document_lead
 from governance.documents import approval_status, draft_diff, priorities, publishing
-from governance.documents import corrections as selectors
+from governance.documents import corrections as text_corrections
 from governance.documents.actions import snapshots
 from governance.evidence.actions import restore_judgements
 from governance.exceptions import ActionError, raise_if_errors
@@ -39,7 +39,7 @@ def send_correction(*, edition: Edition, reason: str, by: Person) -> TextCorrect
         draft = preview.preview_correction(current)
         if draft is None:
             raise ActionError([_NOT_EDITED])
-        if earlier := selectors.find_open(edition):
+        if earlier := text_corrections.find_open(edition):
             is_repeat = earlier.reason == reason.strip() and draft_diff.is_same_text(earlier.pin, draft)
             if is_repeat and earlier.state == State.SENT and earlier.pin.amends_id == current.pk:
                 return earlier

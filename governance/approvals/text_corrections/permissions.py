@@ -5,8 +5,8 @@ from django.utils import timezone
 from wagtail.models import Revision
 
 from governance.core import permissions
+from governance.core.redaction.permissions import can_read_draft
 from governance.models import Appointment, Judgement, Person, Pin, Post
-from governance.privacy.redaction.permissions import can_read_draft
 from signpost.errors import ErrorDetail
 
 _JUDGEMENT_EDITS = ("judgement.created", "judgement.changed")

@@ -9,12 +9,12 @@ from datetime import date
 
 from django.utils import timezone
 
-from governance.approvals import selectors
 from governance.coproduction import actions as coproduction_actions
 from governance.coproduction import participation
 from governance.coproduction.actions.answers import renumber_priorities
 from governance.core import permissions
 from governance.core.ledger import chain
+from governance.documents import routes
 from governance.documents.actions import snapshots
 from governance.exceptions import ActionError, raise_if_errors
 from governance.models import Edition, Person, Route, StakeholderGroup, Workshop
@@ -103,7 +103,7 @@ def cancel_workshop(*, workshop: Workshop, reason: str, by: Person) -> Workshop:
 
 
 def validate_planning(*, edition: Edition, by: Person) -> list[str]:
-    workshop = selectors.workshop_for(edition)
+    workshop = routes.workshop_for(edition)
     if workshop and workshop.is_completed:
         return [ErrorDetail("This draft’s workshop has already been completed.", code="workshop_already_completed")]
     return validate_completion(edition=edition, by=by)
@@ -111,13 +111,13 @@ def validate_planning(*, edition: Edition, by: Person) -> list[str]:
 
 def validate_completion(*, edition: Edition, by: Person) -> list[str]:
     errors = permissions.validate_document_lead(edition.document, by)
-    workshop = selectors.workshop_for(edition)
+    workshop = routes.workshop_for(edition)
     if workshop and workshop.is_completed:
         return errors
     if edition.state != EditionState.DRAFTING:
         message = "A workshop can only be recorded before the draft is submitted for approval."
         errors.append(ErrorDetail(message, code="edition_not_draft"))
-    if not selectors.workshop_routes().exists():
+    if not routes.workshop_routes().exists():
         message = "No approval route starts with a workshop. Ask a clerk to set up the default strategy route."
         errors.append(ErrorDetail(message, code="no_workshop_route"))
     return errors
@@ -161,10 +161,10 @@ def find_field_errors(
 
 def _get_or_build(edition: Edition, route: Route | None) -> Workshop:
     """Return the draft's workshop, or an unsaved one. Raises ActionError if a newly chosen route has no workshop stage."""
-    workshop = selectors.workshop_for(edition)
+    workshop = routes.workshop_for(edition)
     if workshop and route in (None, workshop.route):
         return workshop
-    route = route or selectors.default_route(edition)
+    route = route or routes.default_route(edition)
     stage = approval_routes.workshop_stage(route) if route else None
     if stage is None:
         raise ActionError([NO_WORKSHOP_ROUTE])

@@ -11,6 +11,8 @@ from governance.audit import field_changes, timeline
 from governance.core.ledger import registry as ledger_registry
 from governance.core.ledger import visibility
 from governance.core.ledger.serializers import serialize_redacted, subject_of
+from governance.core.redaction import permissions as redaction_permissions
+from governance.core.redaction.private_answers import can_read_private
 from governance.documents.public.views import serve_file, serve_unredacted_file
 from governance.meetings import papers
 from governance.models import (
@@ -35,11 +37,9 @@ from governance.models import (
     Withholding,
 )
 from governance.models.base import Ledgered
+from governance.models.hiding.columns import PUBLIC_TEXT_COLUMNS
+from governance.models.hiding.reader import redacted
 from governance.privacy.erasure import blockers as erasure_blockers
-from governance.privacy.hiding.columns import PUBLIC_TEXT_COLUMNS
-from governance.privacy.hiding.reader import redacted
-from governance.privacy.redaction import permissions as redaction_permissions
-from governance.privacy.redaction.private_answers import can_read_private
 from governance.ui.base import get_current_person, is_information_officer, read_only_view, render_admin
 from governance.ui.buttons import registry as action_registry
 from governance.ui.record_urls import get_record_url

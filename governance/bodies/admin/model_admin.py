@@ -18,7 +18,7 @@ from wagtail_modeladmin.views import IndexView, InspectView
 from governance.bodies.actions import base as base_actions
 from governance.bodies.actions import registers
 from governance.models import Person
-from governance.privacy.hiding.reader import redacted_rows_filter
+from governance.models.hiding.reader import redacted_rows_filter
 from governance.ui.base import get_current_person
 from signpost.forms.staff import StaffModelForm
 

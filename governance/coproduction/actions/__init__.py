@@ -23,7 +23,7 @@ from governance.models import (
     ThemeSource,
     Workshop,
 )
-from governance.privacy.hiding.context import unredacted
+from governance.models.hiding.context import unredacted
 from signpost.errors import ErrorDetail
 
 DEFAULT_GROUPS = ("Children and young people", "Families", "Education", "Health", "Care", "Voluntary sector")

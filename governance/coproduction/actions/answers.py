@@ -14,9 +14,9 @@ from governance.coproduction.comments import Comment, Source, list_comments
 from governance.core.ledger import chain
 from governance.core.ledger.actors import Actor, System
 from governance.core.permissions import validate_document_lead
+from governance.core.redaction.private_answers import SUMMARY_WITHDRAWN
 from governance.exceptions import raise_if_errors
 from governance.models import ConsultationComment, Edition, Engagement, FeedbackTheme, Person, PlanAction, Workshop
-from governance.privacy.redaction.private_answers import SUMMARY_WITHDRAWN
 from signpost.errors import ErrorDetail
 
 Status = ConsultationComment.Status

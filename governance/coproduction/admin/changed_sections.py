@@ -9,7 +9,7 @@ from governance.coproduction.comments import Comment
 from governance.coproduction.sections import find_section
 from governance.documents.draft_diff import preview_snapshot
 from governance.models import ConsultationComment, Edition, FeedbackTheme, Pin, Workshop
-from governance.privacy.hiding.reader import is_field_withheld
+from governance.models.hiding.reader import is_field_withheld
 from signpost.comparison.changes import Comparison
 from signpost.comparison.engine import compare_html
 

@@ -8,10 +8,10 @@ from django.utils.text import slugify
 from governance.coproduction import exports as coproduction_exports
 from governance.coproduction.admin.readable import list_readable_comments
 from governance.coproduction.comments import Comment, Source
+from governance.core.redaction.permissions import can_read_draft
 from governance.documents.admin.views import get_edition
 from governance.meetings.exports import formatting
 from governance.models import Edition, FeedbackTheme
-from governance.privacy.redaction.permissions import can_read_draft
 from governance.ui.base import read_only_view
 from signpost.dates import format_date
 from signpost.exports.outline import Outline, Paragraph, Part, Table

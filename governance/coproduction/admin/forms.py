@@ -9,9 +9,9 @@ from django.utils import timezone
 
 from governance.coproduction import actions, participation, selectors
 from governance.coproduction.sections import split_sections
+from governance.core.redaction.permissions import private_pages
 from governance.documents.draft_diff import preview_snapshot
 from governance.models import Edition, Engagement, StakeholderGroup
-from governance.privacy.redaction.permissions import private_pages
 from governance.ui.base_forms import ActionModelForm, BaseActionForm
 from governance.ui.fields import PlanActionField, raise_errors, set_queryset, textarea
 from governance.ui.repeats import RepeatCheckForm

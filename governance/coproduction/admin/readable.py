@@ -6,9 +6,9 @@ from django.db.models import QuerySet
 from django.http import HttpRequest
 
 from governance.coproduction.comments import Comment, Source, list_comments
+from governance.core.redaction.permissions import can_read_draft, private_pages
+from governance.core.redaction.private_answers import can_read_private
 from governance.models import Edition
-from governance.privacy.redaction.permissions import can_read_draft, private_pages
-from governance.privacy.redaction.private_answers import can_read_private
 
 
 def get_editions(request: HttpRequest) -> QuerySet[Edition]:

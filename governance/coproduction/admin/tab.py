@@ -18,9 +18,9 @@ from governance.coproduction.consultations.admin.forms import get_drafts_led_by
 from governance.coproduction.consultations.permissions import validate_shareable
 from governance.coproduction.consultations.selectors import list_comment_answers
 from governance.core.permissions import validate_document_lead
+from governance.core.redaction.private_answers import can_read_private
 from governance.documents.admin.page.facts import EditionFacts
 from governance.models import ConsultationComment, FeedbackTheme
-from governance.privacy.redaction.private_answers import can_read_private
 from governance.ui.base import get_blocking_errors
 
 

@@ -16,6 +16,7 @@ from governance.coproduction.admin.readable import get_editions
 from governance.coproduction.comments import count_open_comments
 from governance.coproduction.consultations.actions.consultations import DRAFT_STATES
 from governance.core.permissions import validate_document_lead
+from governance.core.redaction.private_answers import can_read_private
 from governance.models import (
     Consultation,
     ConsultationComment,
@@ -25,7 +26,6 @@ from governance.models import (
     Person,
     StakeholderGroup,
 )
-from governance.privacy.redaction.private_answers import can_read_private
 from governance.ui.action_view import GovernanceActionView
 from governance.ui.base import read_only_view
 from governance.ui.ledger_views import LedgerViewSet, ViewSetActionView

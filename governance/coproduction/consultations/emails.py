@@ -9,7 +9,7 @@ from governance.core.emails import absolute_url, notify, quote_name
 from governance.documents.drafting import comments
 from governance.documents.drafting.selectors import get_leads
 from governance.models import Consultation, Person, Reviewer
-from governance.privacy.hiding.reader import Redactor
+from governance.models.hiding.reader import Redactor
 from signpost.mail import send_notification
 
 

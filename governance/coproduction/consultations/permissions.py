@@ -3,12 +3,12 @@
 from django.db.models import Q, QuerySet
 
 from governance.coproduction.consultations.removed_content import find_removed_content
+from governance.core.redaction.permissions import restricted_pages
 from governance.documents.actions import snapshots
 from governance.models import CLOSED, Consultation, Edition, Pin, Reviewer
-from governance.privacy.hiding.hidden import withheld_parts
-from governance.privacy.hiding.reader import as_the_public
-from governance.privacy.hiding.related_rows import by_kind
-from governance.privacy.redaction.permissions import restricted_pages
+from governance.models.hiding.hidden import withheld_parts
+from governance.models.hiding.reader import as_the_public
+from governance.models.hiding.related_rows import by_kind
 from signpost.database.erasure import ERASED
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail

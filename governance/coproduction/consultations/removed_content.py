@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from wagtail.models import Page
 
 from governance.models import Pin, PinnedFile
-from governance.privacy.hiding import cleaned_copies
-from governance.privacy.hiding.matching import normalize_text, split_paragraphs
-from governance.privacy.hiding.reader import stored_value
+from governance.models.hiding import cleaned_copies
+from governance.models.hiding.matching import normalize_text, split_paragraphs
+from governance.models.hiding.reader import stored_value
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from governance.coproduction.sections import section_headings
 from governance.models import Consultation, ConsultationResponse, Respondent
-from governance.privacy.hiding.small_counts import SMALLEST_PUBLIC_COUNT, is_small
+from governance.models.hiding.small_counts import SMALLEST_PUBLIC_COUNT, is_small
 
 Answer = ConsultationResponse.Answer
 

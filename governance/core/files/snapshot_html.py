@@ -18,7 +18,7 @@ from django.utils.safestring import SafeString, mark_safe
 
 from governance.core.files import storage
 from governance.models import Pin, PinnedFile
-from governance.privacy.hiding.reader import is_file_withheld, stored_value
+from governance.models.hiding.reader import is_file_withheld, stored_value
 from signpost.blocks.stream import MIN_HEADINGS_FOR_CONTENTS, Heading
 from signpost.exports.direction import add_directions
 

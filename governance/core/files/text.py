@@ -2,7 +2,7 @@
 
 from governance.core.files import storage
 from governance.models import KeptFile
-from governance.privacy.hiding.reader import stored_value
+from governance.models.hiding.reader import stored_value
 from signpost.hidden_content.visible_text import read_visible_text
 
 

@@ -36,7 +36,7 @@ from governance.core.ledger.serializers import (
 )
 from governance.exceptions import ActionError, raise_if_errors
 from governance.models import LedgerEntry, LedgerPayload
-from governance.privacy.hiding import reader
+from governance.models.hiding import reader
 from governance.verify import NOT_EXPORTED
 from signpost.errors import ErrorDetail
 

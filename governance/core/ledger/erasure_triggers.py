@@ -18,7 +18,7 @@ from django.db import connection
 
 from governance.core.ledger import registry
 from governance.models import Erasure, LedgerEntry, Pin
-from governance.privacy.hiding.columns import text_columns
+from governance.models.hiding.columns import text_columns
 from signpost.database.erasure import ERASED
 
 # The triggers read the row and the text being erased from these.

@@ -3,7 +3,7 @@
 from django.apps import apps
 from django.db.models import Model
 
-from governance.privacy.hiding.kinds import KINDS, ModelPolicy, Mutability
+from governance.models.hiding.kinds import KINDS, ModelPolicy, Mutability
 
 POLICIES = {kind.model_name: kind.policy for kind in KINDS.values()}
 

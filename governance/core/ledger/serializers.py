@@ -14,7 +14,7 @@ from django.db import models
 from governance.core.ledger import registry
 from governance.core.ledger.canonical_json import canonical
 from governance.models import Decision, LedgerEntry, LedgerPayload
-from governance.privacy.hiding import reader
+from governance.models.hiding import reader
 
 VERSION = 1
 # Exported in place of a missing payload.

@@ -35,12 +35,12 @@ from governance.models import (
     Withholding,
 )
 from governance.models.decisions.decision import CONCERNS_PREFIXES, kept_private
+from governance.models.hiding import stored_counts
+from governance.models.hiding.hidden import Hidden, withheld, withheld_parts
+from governance.models.hiding.kinds import KINDS, Kind
+from governance.models.hiding.reader import unredacted
+from governance.models.hiding.related_rows import by_kind
 from governance.models.submissions import CLOSED, Access
-from governance.privacy.hiding import stored_counts
-from governance.privacy.hiding.hidden import Hidden, withheld, withheld_parts
-from governance.privacy.hiding.kinds import KINDS, Kind
-from governance.privacy.hiding.reader import unredacted
-from governance.privacy.hiding.related_rows import by_kind
 from governance.states import EditionState
 from signpost.caching.lookups import cache_until_changed
 

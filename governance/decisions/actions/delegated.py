@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from governance.core.ledger import chain
 from governance.core.permissions import validate_clerk
+from governance.core.redaction import actions as redaction_actions
 from governance.decisions import shortfalls
 from governance.decisions.actions import base as decision_base
 from governance.decisions.mandates import validate_mandate
@@ -29,7 +30,6 @@ from governance.models import (
     WorkItem,
 )
 from governance.models.decisions.decision import OUTSIDE_A_MEETING
-from governance.privacy.redaction import actions as redaction_actions
 from governance.rules import (
     approval_routes,
     exempt_information,

@@ -6,6 +6,7 @@ from django import forms
 from django.utils import timezone
 
 from governance.core.ledger.serializers import subject_of
+from governance.core.redaction.permissions import redactor_for
 from governance.decisions import confirmation_summary, mandates, shortfalls, sign_off
 from governance.decisions.actions import confirm, duty_overrides
 from governance.decisions.admin import resolution_wording
@@ -27,7 +28,6 @@ from governance.models import (
     Submission,
 )
 from governance.models.decisions.decision import OUTSIDE_A_MEETING, LaterStatus
-from governance.privacy.redaction.permissions import redactor_for
 from governance.rules import effective_dates, resolutions
 from governance.states import GRANTING, Outcome, SubmissionState
 from governance.ui.base import get_current_person

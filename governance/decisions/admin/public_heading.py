@@ -9,7 +9,7 @@ from governance.decisions.actions import record
 from governance.decisions.admin.decision_forms import ItemForms
 from governance.decisions.public.presenters import format_heading
 from governance.models import AgendaItem
-from governance.privacy.hiding.reader import as_the_public
+from governance.models.hiding.reader import as_the_public
 from governance.rules import attendance, exempt_information
 from governance.rules.types import Resolution
 from governance.states import CONDITIONAL

@@ -9,13 +9,13 @@ from wagtail.admin import messages
 
 from governance.core.ledger.serializers import subject_of
 from governance.core.permissions import cache_lookups, validate_clerk
+from governance.core.redaction.permissions import redactor_for
 from governance.decisions import follow_up, sign_off
 from governance.decisions.actions import correct
 from governance.decisions.admin.correction_urls import offer_correction
 from governance.decisions.forms import Entry, SignOffForm
 from governance.documents import approval_status
 from governance.models import Condition, Decision, Person
-from governance.privacy.redaction.permissions import redactor_for
 from governance.ui.base import (
     AvailableAction,
     form_view,

@@ -18,7 +18,7 @@ from django.views.decorators.http import require_http_methods
 from governance.decisions.actions import confirm as confirm_actions
 from governance.decisions.forms import SignOffForm
 from governance.models import ConfirmationLink
-from governance.privacy.hiding.reader import unredacted
+from governance.models.hiding.reader import unredacted
 from signpost.dates import format_time
 from signpost.errors import ErrorDetail
 from signpost.throttling import cache_key, increment, network_of

@@ -6,8 +6,7 @@ from typing import Any
 from django.utils import timezone
 
 from governance.decisions import follow_up
-from governance.documents import approval_status, snapshot_format
-from governance.documents import corrections as correction_selectors
+from governance.documents import approval_status, corrections, snapshot_format
 from governance.documents.approval_status import PublicAccess
 from governance.meetings import papers
 from governance.models import (
@@ -178,7 +177,7 @@ def _is_adopted(reading: PublicAccess, decision: Decision) -> bool:
         return True
     if reading.adopted is None:
         return False
-    return snapshot_format.is_same_snapshot(correction_selectors.get_approved_version(reading.adopted), decision.pin)
+    return snapshot_format.is_same_snapshot(corrections.get_approved_version(reading.adopted), decision.pin)
 
 
 def _sentence(text: str) -> str:

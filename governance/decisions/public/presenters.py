@@ -19,7 +19,7 @@ from governance.decisions import correction_notes, follow_up, shortfalls
 from governance.decisions.conditions import text_changes
 from governance.decisions.follow_up import FollowUp
 from governance.decisions.public import decision_records
-from governance.documents import corrections as correction_selectors
+from governance.documents import corrections as text_corrections
 from governance.documents import selectors as document_selectors
 from governance.documents import snapshot_format, text_diff
 from governance.documents.actions import snapshots
@@ -390,6 +390,6 @@ def _compare_with_published(decided: Pin, in_force: PublicAccess | None) -> Comp
         return Comparison.TEXT_NOT_HELD
     if snapshot_format.is_same_snapshot(in_force.pin, decided):
         return Comparison.SAME
-    if snapshot_format.is_same_snapshot(correction_selectors.get_approved_version(in_force.pin), decided):
+    if snapshot_format.is_same_snapshot(text_corrections.get_approved_version(in_force.pin), decided):
         return Comparison.CORRECTED
     return Comparison.DIFFERENT

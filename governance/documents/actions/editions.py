@@ -19,7 +19,7 @@ from governance.documents.drafting import comments
 from governance.documents.pages import GovernedPage
 from governance.exceptions import ActionError, raise_if_errors
 from governance.models import CLOSED, Appointment, Body, Document, Edition, Person, Post, Submission
-from governance.privacy.hiding.reader import unredacted
+from governance.models.hiding.reader import unredacted
 from governance.signals import draft_discarded, edition_copied, record_changed
 from governance.states import EditionState
 from signpost.errors import ErrorDetail

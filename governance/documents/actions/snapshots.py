@@ -26,7 +26,7 @@ from governance.documents.serializers import Attachment
 from governance.exceptions import ActionError, raise_if_errors
 from governance.models import Decision, Edition, Erasure, LedgerEntry, Person, Pin, PinAuthor, PinnedFile
 from governance.models.bodies import new_salt
-from governance.privacy.hiding import reader, stored_counts
+from governance.models.hiding import reader, stored_counts
 from signpost.errors import ErrorDetail
 
 _FILE_MISSING = ErrorDetail(

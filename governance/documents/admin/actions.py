@@ -1,6 +1,5 @@
 """Admin actions for documents and their editions."""
 
-from governance.approvals.selectors import expected_implications, expected_route
 from governance.decisions.admin.forms import MakePublicForm
 from governance.documents import review_dates
 from governance.documents.actions import editions, implications, reviews
@@ -20,6 +19,7 @@ from governance.documents.admin.implication_forms import (
 )
 from governance.documents.admin.page.facts import SharedFacts
 from governance.documents.drafting import actions as drafting
+from governance.documents.routes import expected_implications, expected_route
 from governance.meetings.actions import private_session
 from governance.ui.buttons.base import Actions, RecordActionView
 

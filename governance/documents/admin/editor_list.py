@@ -8,11 +8,11 @@ from django.http import HttpRequest, HttpResponse
 from django.views.decorators.http import require_safe
 from wagtail.admin.auth import user_passes_test
 
+from governance.core.redaction.permissions import can_read_draft, redactor_for
 from governance.documents.actions.editions import get_page_models
 from governance.documents.drafting import actions, permissions, selectors
 from governance.documents.review_dates import UNDER_WAY
 from governance.models import Document, Edition
-from governance.privacy.redaction.permissions import can_read_draft, redactor_for
 from governance.states import EditionState
 from governance.ui.base import render_admin
 from signpost.caching.lookups import cache_until_changed

@@ -14,7 +14,7 @@ from governance.documents.drafting import actions, permissions
 from governance.documents.next_edition import remove_years, suggest_details
 from governance.documents.pages import GovernedPage
 from governance.models import Body, Document, Edition
-from governance.privacy.hiding.reader import redacted_rows_filter
+from governance.models.hiding.reader import redacted_rows_filter
 from governance.ui.base_forms import ActionModelForm, BaseActionForm
 from governance.ui.fields import DayInput, set_choices, set_queryset, textarea
 from signpost.forms.choices import offer_valid_choices

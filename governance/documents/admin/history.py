@@ -5,8 +5,8 @@ from django.http import Http404, HttpRequest, HttpResponse
 
 from governance.audit import timeline, versions
 from governance.core.files import snapshot_html
+from governance.core.redaction.permissions import can_open_files, can_read_draft
 from governance.documents.admin.views import get_edition, get_edition_crumbs
-from governance.privacy.redaction.permissions import can_open_files, can_read_draft
 from governance.ui.base import read_only_view, render_admin
 
 

@@ -6,9 +6,9 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from governance.approvals.selectors import expected_implications, expected_route
 from governance.documents import implications
 from governance.documents.actions.implications import Review, Statement, validate_implication_values
+from governance.documents.routes import expected_implications, expected_route
 from governance.models import Document, Edition, Submission
 from governance.ui.base_forms import BaseActionForm
 from governance.ui.fields import DayInput, textarea

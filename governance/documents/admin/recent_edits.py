@@ -6,7 +6,7 @@ from django.http import HttpRequest
 from wagtail.admin.ui.components import Component
 from wagtail.admin.views.home import RecentEditsPanel
 
-from governance.privacy.redaction.permissions import discarded_pages
+from governance.core.redaction.permissions import discarded_pages
 
 
 class UndiscardedEditsPanel(RecentEditsPanel):

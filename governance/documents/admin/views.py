@@ -6,10 +6,10 @@ from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from wagtail.models import Page
 
-from governance.approvals import selectors as approval_selectors
 from governance.coproduction.selectors import public_editions
 from governance.core.ledger import visibility
-from governance.documents import amendments
+from governance.core.redaction import permissions as redaction_permissions
+from governance.documents import amendments, routes
 from governance.documents import exports as edition_export
 from governance.documents.actions.editions import get_page_models
 from governance.documents.admin.page.facts import EditionFacts
@@ -22,7 +22,6 @@ from governance.documents.drafting.actions import get_index_page
 from governance.documents.drafting.permissions import get_led_bodies, get_readable_documents, is_editor, writes_for_lead
 from governance.documents.drafting.selectors import get_leads, is_open_to_editors
 from governance.models import Document, Edition, PriorApproval
-from governance.privacy.redaction import permissions as redaction_permissions
 from governance.states import CORRECTABLE, EditionState
 from governance.ui.base import get_current_person, read_only_view, render_admin
 from governance.ui.buttons import registry as action_registry
@@ -77,7 +76,7 @@ def get_parallel_warnings(edition: Edition) -> list[str]:
         return []
     return [
         f"Another draft, “{other}”, is already awaiting approval. Check that you need both before you submit this one."
-        for other in approval_selectors.others_awaiting_approval(edition)
+        for other in routes.others_awaiting_approval(edition)
     ]
 
 

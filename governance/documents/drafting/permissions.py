@@ -7,8 +7,8 @@ from django.utils import timezone
 from wagtail.models import Page
 
 from governance.core.permissions import PERMISSION
+from governance.core.redaction.permissions import redactor_for
 from governance.models import Appointment, Body, Document, Edition, Post
-from governance.privacy.redaction.permissions import redactor_for
 
 
 def get_led_bodies(user: Any = None) -> QuerySet[Body]:

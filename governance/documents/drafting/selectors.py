@@ -13,10 +13,10 @@ from wagtail.models import PageLogEntry
 from governance.core import permissions
 from governance.core.ledger.actors import account_reference
 from governance.core.ledger.serializers import subject_of
+from governance.core.redaction.permissions import can_read_draft
 from governance.documents import amendments
 from governance.documents.drafting.permissions import get_led_bodies, writes_for_lead
 from governance.models import Edition, LedgerEntry, Person, Post
-from governance.privacy.redaction.permissions import can_read_draft
 from governance.states import EditionState
 from signpost.caching.lookups import cache_until_changed
 

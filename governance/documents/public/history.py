@@ -11,7 +11,7 @@ from governance.approvals.prior_approvals import selectors as prior_approvals
 from governance.approvals.public import get_route_steps
 from governance.coproduction import selectors as coproduction_selectors
 from governance.core.ledger import visibility
-from governance.documents import corrections as correction_selectors
+from governance.documents import corrections
 from governance.documents import selectors as document_selectors
 from governance.documents.public import presenters
 from governance.documents.public.versions import load_versions
@@ -63,5 +63,5 @@ def _load_approval(public: PublicEdition) -> dict[str, Any]:
         "prior": prior_approvals.find_accepted(public.edition),
         "route": get_route_steps(public.edition, public),
         "versions": load_versions(public.edition.pk, public.on) if public.pin else [],
-        "corrections": correction_selectors.list_corrections(public.pin),
+        "corrections": corrections.list_corrections(public.pin),
     }

@@ -5,11 +5,11 @@ from dataclasses import dataclass, replace
 
 from django.urls import reverse
 
-from governance.approvals import selectors as approval_selectors
 from governance.approvals.prior_approvals import selectors as prior_approvals
 from governance.approvals.public import Step, get_route_steps_by_edition
 from governance.coproduction import selectors as coproduction_selectors
 from governance.coproduction.consultations.actions.consultations import DRAFT_STATES
+from governance.documents import routes
 from governance.documents.selectors import DocumentOverview, list_referred_back
 from governance.models import Consultation, Decision, Document, Edition, FeedbackTheme, Paper, Pin
 from governance.states import EditionState
@@ -113,7 +113,7 @@ def load_steps(pages: Sequence[DocumentPage]) -> dict[int, tuple[Step, ...]]:
 
 def _list_drafts_in_development(documents: list[Document]) -> list[Edition]:
     """Return the drafts that were referred back, or are unsubmitted but have a public workshop."""
-    workshops = approval_selectors.public_workshops().filter(
+    workshops = routes.public_workshops().filter(
         edition__document__in=documents, edition__state=EditionState.DRAFTING, edition__passages=None
     )
     return [*list_referred_back(documents), *(workshop.edition for workshop in workshops)]

@@ -9,8 +9,8 @@ from governance.approvals.prior_approvals import selectors as prior_approvals
 from governance.coproduction.consultations.public import open_consultations
 from governance.core.files import storage
 from governance.core.ledger import visibility
-from governance.documents import approval_status
-from governance.documents import corrections as correction_selectors
+from governance.core.redaction import report_files
+from governance.documents import approval_status, corrections
 from governance.documents import exports as edition_export
 from governance.documents import selectors as document_selectors
 from governance.documents.public import presenters
@@ -19,7 +19,6 @@ from governance.evidence import changes as evidence_changes
 from governance.evidence import selectors as evidence_selectors
 from governance.models import Document, Edition, KeptFile, PinnedFile
 from governance.plan.public.links import list_edition_plans
-from governance.privacy.redaction import report_files
 from governance.states import EditionState
 from governance.ui.public.slugs import get_by_slug
 from signpost.exports.formats import available_formats
@@ -85,7 +84,7 @@ def _render_edition(
         "has_file": prior and prior_approvals.is_available(prior.file),
         "plans": list_edition_plans(public),
         "consultations": open_consultations.list_for_document(shown.document_id) if entry else [],
-        "corrections": correction_selectors.list_corrections(public.pin),
+        "corrections": corrections.list_corrections(public.pin),
         "formats": available_formats(),
         "findings": evidence_selectors.list_findings(shown) if kind == Document.Kind.JSNA else (),
         "finding_changes": evidence_changes.compare_findings(shown) if kind == Document.Kind.JSNA else None,
@@ -102,7 +101,7 @@ def approved_text(request: HttpRequest, document: str, edition: str) -> HttpResp
     current = approval_status.public_pin(found)
     if current is None:
         return _redirect_if_once_public(found)
-    approved = correction_selectors.get_approved_version(current)
+    approved = corrections.get_approved_version(current)
     if approved == current or current.is_withheld:
         return redirect(found)
     return render(request, "governance/documents/approved.html", {"edition": found, "pin": approved})

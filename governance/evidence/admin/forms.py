@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from governance.evidence import actions
 from governance.models import Edition, Finding, Indicator, InspectionCriterion, Judgement, NationalDocument, Priority
-from governance.privacy.hiding.reader import redacted_rows_filter, redaction_notice
+from governance.models.hiding.reader import redacted_rows_filter, redaction_notice
 from governance.states import EditionState
 from governance.ui.base_forms import ActionModelForm, BaseActionForm
 from governance.ui.fields import raise_errors, set_queryset, textarea

@@ -12,7 +12,7 @@ from governance.documents import approval_status
 from governance.documents.admin.views import get_edition_crumbs
 from governance.evidence import actions, selectors, snapshot
 from governance.models import Edition, InspectionCriterion, Judgement
-from governance.privacy.hiding.reader import unredacted
+from governance.models.hiding.reader import unredacted
 from governance.states import CORRECTABLE
 from governance.ui.action_view import GovernanceActionView
 from governance.ui.base_forms import BaseActionForm, correction_reason_field

@@ -18,7 +18,7 @@ from governance.models import (
     Person,
     Priority,
 )
-from governance.privacy.hiding.reader import redacted_rows_filter
+from governance.models.hiding.reader import redacted_rows_filter
 from governance.ui.base import form_view, get_blocking_errors, render_admin
 from governance.ui.ledger_views import LedgerViewSet, ViewSetActionView
 from signpost.screens.action_view import Crumb

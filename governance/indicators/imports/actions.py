@@ -22,7 +22,7 @@ from governance.indicators.permissions import validate_reporter
 from governance.indicators.selectors import choose_cycle, get_cycle
 from governance.indicators.values import LOCAL_RELEASE, validate_value
 from governance.models import Indicator, Reading
-from governance.privacy.hiding.reader import unredacted
+from governance.models.hiding.reader import unredacted
 from signpost.errors import ErrorDetail
 from signpost.tables.headings import name_key
 from signpost.tables.reader import format_lines

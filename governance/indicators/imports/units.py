@@ -5,7 +5,7 @@ import re
 from governance.indicators.imports.dfe import Extract, Level
 from governance.indicators.values import Unit, validate_value
 from governance.models import Indicator
-from governance.privacy.hiding.small_counts import is_small
+from governance.models.hiding.small_counts import is_small
 
 WORD = re.compile(r"[A-Z]?[a-z]+|[A-Z]+(?![a-z])|%")
 PERCENT_WORDS = {"pc", "pct", "perc", "cent", "percent", "percentage", "percentages", "%"}

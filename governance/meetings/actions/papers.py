@@ -11,6 +11,7 @@ from django.utils import timezone
 from governance.coproduction.tally import take_tally
 from governance.core.ledger import chain
 from governance.core.permissions import validate_clerk
+from governance.core.redaction import actions as redaction_actions
 from governance.documents import implications, workflow
 from governance.evidence.changes import take_evidence
 from governance.exceptions import raise_if_errors, validate_reason
@@ -34,8 +35,7 @@ from governance.models import (
     Pin,
     Submission,
 )
-from governance.privacy.hiding.reader import is_file_withheld
-from governance.privacy.redaction import actions as redaction_actions
+from governance.models.hiding.reader import is_file_withheld
 from governance.rules import agenda, exempt_information
 from governance.signals import record_changed
 from governance.states import HAS_MET, OUTCOMES_WITHOUT_QUORUM, TO_COME, MeetingState, SubmissionState

@@ -10,6 +10,7 @@ from governance.core.ledger import chain
 from governance.core.ledger.actors import Actor
 from governance.core.ledger.serializers import subject_of
 from governance.core.permissions import validate_clerk, validate_document_lead
+from governance.core.redaction import actions as redaction_actions
 from governance.documents import publishing
 from governance.exceptions import ActionError, raise_if_errors, validate_reason
 from governance.meetings.paper_sources.selectors import validate_sources
@@ -27,8 +28,7 @@ from governance.models import (
     Submission,
 )
 from governance.models.decisions.decision import kept_private, taken_in_private
-from governance.privacy.hiding.related_rows import dependent_decisions
-from governance.privacy.redaction import actions as redaction_actions
+from governance.models.hiding.related_rows import dependent_decisions
 from governance.rules import agenda, exempt_information
 from governance.signals import record_changed
 from governance.states import HAS_MET, MeetingState, SubmissionState

@@ -6,12 +6,12 @@ A takedown is the only redaction that a clerk can make. The monitoring officer i
 from governance.core import emails
 from governance.core.ledger import chain
 from governance.core.permissions import validate_clerk
+from governance.core.redaction import actions as redaction_actions
 from governance.exceptions import raise_if_errors, validate_reason
 from governance.meetings import papers
 from governance.meetings.paper_copies import describe_copies
 from governance.models import Paper, Person, Withholding
-from governance.privacy.hiding.paper_files import FILE_PART
-from governance.privacy.redaction import actions as redaction_actions
+from governance.models.hiding.paper_files import FILE_PART
 from signpost.errors import ErrorDetail
 
 

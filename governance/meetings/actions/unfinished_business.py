@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from governance.core.ledger import chain
 from governance.core.permissions import validate_clerk
+from governance.core.redaction import actions as redaction_actions
 from governance.exceptions import raise_if_errors
 from governance.meetings.actions import papers
 from governance.meetings.actions.agenda import list_item
@@ -18,7 +19,6 @@ from governance.models import (
     Meeting,
     Person,
 )
-from governance.privacy.redaction import actions as redaction_actions
 from governance.states import (
     CALLED_OFF,
     MeetingState,

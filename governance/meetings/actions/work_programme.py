@@ -11,12 +11,12 @@ from django.utils import timezone
 
 from governance.core.ledger import chain
 from governance.core.permissions import validate_clerk
+from governance.core.redaction import actions as redaction_actions
 from governance.exceptions import raise_if_errors, validate_reason
 from governance.meetings import work_programme
 from governance.meetings.actions import agenda as agenda_actions
 from governance.meetings.actions import papers, schedule
 from governance.models import AgendaItem, Body, Meeting, Person, WorkItem
-from governance.privacy.redaction import actions as redaction_actions
 from governance.rules import agenda, double_submit, exempt_information
 from governance.states import Outcome
 from signpost.errors import ErrorDetail

@@ -18,6 +18,7 @@ from django.utils.text import get_text_list
 from governance.audit import timeline
 from governance.core import permissions
 from governance.core.ledger import corrections, visibility
+from governance.core.redaction import permissions as redaction_permissions
 from governance.decisions import sign_off
 from governance.decisions.actions import ask_chair
 from governance.decisions.admin.external import presenters as external_presenters
@@ -43,7 +44,6 @@ from governance.models import (
     Submission,
 )
 from governance.overview.next_steps.meeting_step import MeetingStep
-from governance.privacy.redaction import permissions as redaction_permissions
 from governance.rules import attendance as attendance_rules
 from governance.rules import quorum
 from governance.states import HAS_MET, TO_COME, ItemState, SubmissionState

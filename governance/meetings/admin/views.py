@@ -15,6 +15,7 @@ from django.utils import timezone
 
 from governance.approvals.admin import next_steps
 from governance.core.permissions import get_clerked_bodies, validate_clerk
+from governance.core.redaction import permissions as redaction_permissions
 from governance.decisions.admin.import_view import DecisionsImportView
 from governance.documents.public.views import serve_file
 from governance.meetings import papers
@@ -29,7 +30,6 @@ from governance.models import AgendaItem, Body, Meeting, Paper, Person, Submissi
 from governance.models.meeting_fields import DETAIL_FIELDS
 from governance.overview.next_steps import meetings as meeting_steps
 from governance.overview.next_steps.meeting_step import MeetingStep
-from governance.privacy.redaction import permissions as redaction_permissions
 from governance.rules import dates
 from governance.ui.action_view import GovernanceActionView
 from governance.ui.base import action_view, get_current_person, read_only_view, render_admin, run_action

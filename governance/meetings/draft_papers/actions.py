@@ -10,7 +10,7 @@ from governance.exceptions import raise_if_errors
 from governance.meetings.actions import papers
 from governance.meetings.draft_papers import emails, selectors
 from governance.models import Access, AgendaItem, Appendix, CoverNote, Edition, KeptFile, Paper, Person
-from governance.privacy.hiding.hidden import withheld_parts
+from governance.models.hiding.hidden import withheld_parts
 from signpost.errors import ErrorDetail
 
 

@@ -10,7 +10,7 @@ from django.utils import timezone
 from governance.core import permissions
 from governance.core.emails import absolute_url, get_safe_name, notify
 from governance.models import AgendaItem, Appointment, BoardReport, Meeting, Person, Post
-from governance.privacy.hiding.related_rows import REPORT_FILE_NAME
+from governance.models.hiding.related_rows import REPORT_FILE_NAME
 from signpost.dates import format_date_time
 
 

@@ -6,8 +6,8 @@ from datetime import datetime
 from django.db.models import QuerySet
 from django.utils import timezone
 
+from governance.core.redaction import report_files
 from governance.models import OPEN_STATES, AgendaItem, Appendix, CoverNote, Edition, Paper, Submission
-from governance.privacy.redaction import report_files
 from governance.states import ON_AN_AGENDA, SubmissionState
 from signpost.dates import format_date
 

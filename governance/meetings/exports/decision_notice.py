@@ -7,7 +7,7 @@ from governance.decisions import selectors as decision_selectors
 from governance.decisions.conditions import text_changes
 from governance.meetings.exports import formatting
 from governance.models import Decision, Meeting
-from governance.privacy.hiding.reader import redacted
+from governance.models.hiding.reader import redacted
 from governance.rules import exempt_information, voting
 from signpost.dates import format_weekday_date
 from signpost.exports.outline import Heading, Outline, Paragraph, Part, paragraphs

@@ -9,7 +9,7 @@ from governance.meetings.exports.decision_notice import notice
 from governance.meetings.minutes import previous_minutes
 from governance.meetings.minutes.exports.minutes import minutes
 from governance.models import Decision, Meeting
-from governance.privacy.hiding.reader import as_the_public
+from governance.models.hiding.reader import as_the_public
 from governance.states import MeetingState
 from signpost.exports.outline import Outline
 

@@ -11,7 +11,7 @@ from html import unescape
 import nh3
 
 from governance.models import AgendaItem, Minutes
-from governance.privacy.hiding.matching import split_paragraphs
+from governance.models.hiding.matching import split_paragraphs
 
 # Redaction replaces whole words even in markup, so no name is an ordinary word.
 ATTENDANCE = "meeting_attendance"

@@ -12,6 +12,7 @@ from wagtail.admin import messages
 from wagtail.admin.auth import any_permission_required
 
 from governance.core.permissions import PERMISSION
+from governance.core.redaction.permissions import can_open_files
 from governance.documents.public.views import serve_file
 from governance.meetings.packs import storage, tasks
 from governance.meetings.packs.content import FRONT, list_files
@@ -19,7 +20,6 @@ from governance.meetings.packs.file_warnings import get_warning
 from governance.meetings.packs.public import serve_volume
 from governance.meetings.volumes import Volume, list_volumes
 from governance.models import Meeting
-from governance.privacy.redaction.permissions import can_open_files
 from governance.ui.base import View, can_view_governance, render_admin
 
 

@@ -15,12 +15,12 @@ from django.urls import reverse
 from governance.approvals import exports as cover_report
 from governance.core.emails import absolute_url
 from governance.core.files import snapshot_html
+from governance.core.redaction import report_files
 from governance.meetings.exports import agenda, formatting, verification
 from governance.meetings.minutes.exports import minutes
 from governance.meetings.volumes import MAIN, Volume, list_volumes
 from governance.models import CLOSED, KeptFile, Meeting, Paper, PinnedFile
-from governance.privacy.hiding.reader import as_the_public, stored_value, unredacted
-from governance.privacy.redaction import report_files
+from governance.models.hiding.reader import as_the_public, stored_value, unredacted
 from governance.rules import exempt_information
 from signpost.exports.letterhead import Letterhead, get_letterhead
 from signpost.exports.outline import Heading, Outline, Paragraph, Part, PinnedText

@@ -6,9 +6,9 @@ from typing import Any
 from django.db import transaction
 from django.utils import timezone
 
+from governance.core.redaction.removals import REMOVALS
 from governance.meetings.packs import storage, tasks
 from governance.models import LedgerEntry, Meeting
-from governance.privacy.redaction.removals import REMOVALS
 
 # The packs of older meetings are rebuilt only when someone opens them.
 REBUILT_FOR = timedelta(days=31)

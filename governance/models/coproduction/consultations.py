@@ -11,9 +11,9 @@ from django.utils import timezone
 
 from governance.models.base import GovernedQuerySet, Ledgered
 from governance.models.documents import Edition
+from governance.models.hiding.reader import redact_for_reader
 from governance.models.snapshots import Pin
 from governance.models.submissions import CLOSED
-from governance.privacy.hiding.reader import redact_for_reader
 from signpost.database.erasure import ERASED
 from signpost.database.history import History
 

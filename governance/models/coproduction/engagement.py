@@ -9,7 +9,7 @@ from django.db.models.functions import Lower
 
 from governance.models.base import Ledgered
 from governance.models.documents import Edition
-from governance.privacy.hiding.small_counts import SMALLEST_PUBLIC_COUNT, is_small
+from governance.models.hiding.small_counts import SMALLEST_PUBLIC_COUNT, is_small
 from signpost.database.history import History
 from signpost.dates import format_date
 

@@ -6,7 +6,7 @@ from django.urls import reverse
 
 from governance.models.base import GovernedQuerySet, Ledgered
 from governance.models.bodies import Person
-from governance.privacy.hiding.figures import HidesPrivateFigures, IsReadable
+from governance.models.hiding.figures import HidesPrivateFigures, IsReadable
 from signpost.database.history import History
 
 

@@ -15,7 +15,7 @@ from governance.models.delivery import action_statuses
 from governance.models.delivery.due_dates import DuePeriod, describe_due
 from governance.models.delivery.indicators import Indicator
 from governance.models.documents import Edition
-from governance.privacy.hiding.figures import HidesPrivateFigures, IsReadable
+from governance.models.hiding.figures import HidesPrivateFigures, IsReadable
 from governance.states import EditionState
 from signpost.database.history import History
 from signpost.dates import AcademicYear, format_date

@@ -13,7 +13,7 @@ from governance.models.delivery.indicators import Indicator
 from governance.models.delivery.plan import PlanAction, PlanYear, ProgressUpdate
 from governance.models.delivery.risks import Impact, Likelihood, Risk
 from governance.models.delivery.rounds import ReportingRound
-from governance.privacy.hiding.figures import HidesPrivateFigures, IsReadable
+from governance.models.hiding.figures import HidesPrivateFigures, IsReadable
 
 
 class ReportingLink(models.Model):

@@ -9,6 +9,7 @@ from django.db.models import Model
 from django.urls import reverse
 
 from governance.core.ledger.serializers import subject_of
+from governance.core.redaction.permissions import can_open_files, redactor_for, rights_of
 from governance.models import AgendaItem, Condition, Meeting, MeetingAction, Person, PlanAction, PlanYear
 from governance.models.meetings import MET
 from governance.overview.tracker.late import LateItem, describe_owner
@@ -16,7 +17,6 @@ from governance.overview.tracker.overview import Overview, build_overview, list_
 from governance.plan import selectors as plan_selectors
 from governance.plan.progress import ActionProgress
 from governance.plan.rounds.permissions import list_note_boards
-from governance.privacy.redaction.permissions import can_open_files, redactor_for, rights_of
 from governance.states import EditionState
 from governance.ui.base import can_view_governance, get_person
 from governance.ui.record_urls import get_item_url

@@ -8,9 +8,9 @@ from typing import Any
 
 from django.db.models import Q
 
-from governance.approvals import selectors as approval_selectors
 from governance.core.ledger import chain
 from governance.core.permissions import validate_clerk, validate_document_lead
+from governance.documents import routes
 from governance.documents.actions import editions
 from governance.exceptions import raise_if_errors, validate_reason
 from governance.meetings.actions import agenda
@@ -67,7 +67,7 @@ def discard_draft(*, edition: Edition, reason: str, by: Person, with_document: b
     with chain.write_transaction():
         edition = Edition._base_manager.select_for_update().get(pk=edition.pk)
         raise_if_errors(validate_draft(edition=edition, by=by) + validate_reason(reason))
-        if workshop := approval_selectors.workshop_for(edition):
+        if workshop := routes.workshop_for(edition):
             workshop.state = Workshop.State.CANCELLED
             chain.save_with_entry(workshop, action="workshop.cancelled", by=by, why=reason)
         for row in _list_contents(edition):

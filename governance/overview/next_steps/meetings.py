@@ -20,10 +20,10 @@ from governance.meetings.admin.forms import get_scheduled_meetings
 from governance.meetings.admin.progress import Progress, load_progress
 from governance.meetings.minutes.actions import minutes as minutes_actions
 from governance.models import CLOSED, AgendaItem, Basis, Decision, Meeting, Minutes, Paper, Person
+from governance.models.hiding.reader import unredacted
 from governance.overview.next_steps import meeting_minutes, meeting_sign_off
 from governance.overview.next_steps.jobs import Job
 from governance.overview.next_steps.meeting_step import MeetingStep, Role, get_ids, list_clerks
-from governance.privacy.hiding.reader import unredacted
 from governance.rules import attendance, exempt_information
 from governance.scrutiny import earlier_business
 from governance.states import CALLED_OFF, HAS_MET, TO_COME, MeetingState

@@ -14,6 +14,7 @@ from django.utils.text import capfirst
 
 from governance.coproduction import promises
 from governance.core.ledger.serializers import subject_of
+from governance.core.redaction.permissions import redactor_for, rights_of
 from governance.decisions import selectors as decision_selectors
 from governance.decisions import sign_off
 from governance.meetings import work_programme
@@ -23,7 +24,6 @@ from governance.plan import selectors as plan_selectors
 from governance.plan.admin.navigation import detail_url
 from governance.plan.lateness import Lateness, count_late
 from governance.plan.progress import ActionProgress
-from governance.privacy.redaction.permissions import redactor_for, rights_of
 from governance.states import EditionState
 from governance.ui.record_urls import get_detail_url
 from signpost.database.erasure import ERASED

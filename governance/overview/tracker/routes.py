@@ -11,7 +11,7 @@ from governance.core.ledger.serializers import subject_of
 from governance.documents.admin.page.facts import SharedFacts
 from governance.documents.admin.page.route import list_steps
 from governance.models import Body, Meeting
-from governance.privacy.hiding.reader import unredacted
+from governance.models.hiding.reader import unredacted
 from governance.rules import approval_routes
 from governance.states import TO_COME
 from governance.ui.record_urls import get_detail_url

@@ -16,10 +16,10 @@ from django.utils.text import slugify
 from governance.documents import approval_status
 from governance.models import PlanAction, PlanYear, ReportingRound
 from governance.models.delivery import action_statuses
+from governance.models.hiding.reader import as_the_public
 from governance.plan import measures, selectors
 from governance.plan.progress import STANDING_LABELS, STATUS_LABELS, ActionProgress, PriorityProgress
 from governance.plan.risks.selectors import list_round_risks
-from governance.privacy.hiding.reader import as_the_public
 from signpost.dates import format_date
 from signpost.exports.to_xlsx import Cell, Row, Worksheet, to_xlsx
 

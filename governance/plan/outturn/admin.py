@@ -8,12 +8,12 @@ from django.shortcuts import get_object_or_404
 from django.utils import timezone
 
 from governance.models import Outturn, PlanYear
+from governance.models.hiding.reader import as_the_public
 from governance.plan.admin.navigation import crumbs_to_round
 from governance.plan.outturn import actions, selectors
 from governance.plan.outturn.presenters import load_results
 from governance.plan.rounds import selectors as rounds
 from governance.plan.selectors import version_in_force
-from governance.privacy.hiding.reader import as_the_public
 from governance.reports.outturn import build_tables
 from governance.ui.action_view import GovernanceActionView
 from governance.ui.base_forms import BaseActionForm, correction_reason_field

@@ -6,18 +6,18 @@ from typing import Any
 
 from django.db.models import Q
 
-from governance.approvals.selectors import workshop_for
 from governance.core.ledger import visibility
 from governance.core.ledger.canonical_json import digest
 from governance.core.ledger.serializers import subject_of
 from governance.core.permissions import PERMISSION
+from governance.core.redaction.permissions import restricted_pages
 from governance.documents import approval_status
 from governance.documents.priorities import Priority, list_priorities
+from governance.documents.routes import workshop_for
 from governance.models import Document, Edition, PlanYear
+from governance.models.hiding.columns import WITHHELD
+from governance.models.hiding.reader import as_the_public, public_redactor
 from governance.plan import selectors as plans
-from governance.privacy.hiding.columns import WITHHELD
-from governance.privacy.hiding.reader import as_the_public, public_redactor
-from governance.privacy.redaction.permissions import restricted_pages
 from governance.states import EditionState
 from signpost.database.erasure import ERASED
 

@@ -13,6 +13,7 @@ from governance.core.ledger import corrections
 from governance.documents import approval_status, text_diff
 from governance.evidence.selectors import get_priority_evidence
 from governance.models import Ambition, Decision, Indicator, PlanYear, ReportingRound
+from governance.models.hiding.reader import as_the_public
 from governance.plan import listings, measures, selectors
 from governance.plan.outturn.presenters import load_results
 from governance.plan.outturn.selectors import find_outturn
@@ -20,7 +21,6 @@ from governance.plan.progress import PriorityProgress
 from governance.plan.public.presenters import SHORT_LABELS, Overview, Timeline, count_measures, group_origins
 from governance.plan.rounds.selectors import get_open_round
 from governance.plan.strategy import choose_public_titles, find_public_strategy
-from governance.privacy.hiding.reader import as_the_public
 from governance.ui.public.cache import cache_as_public
 
 

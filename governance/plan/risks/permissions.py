@@ -6,9 +6,9 @@ from django.utils import timezone
 
 from governance.core import permissions
 from governance.core.ledger.actors import Actor
+from governance.core.redaction.permissions import READ_ALL
 from governance.models import Appointment, Body, Person, PlanYear, Post, Risk
 from governance.plan.rounds.permissions import list_note_boards
-from governance.privacy.redaction.permissions import READ_ALL
 from signpost.errors import ErrorDetail
 
 

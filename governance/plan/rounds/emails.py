@@ -11,8 +11,8 @@ from django.urls import reverse
 from governance.core.emails import absolute_url, quote_name
 from governance.core.ledger.actors import Actor, person_of
 from governance.models import Person, ReportingLink
+from governance.models.hiding.reader import Redactor
 from governance.plan.rounds.items import Item
-from governance.privacy.hiding.reader import Redactor
 from signpost.dates import format_date
 from signpost.exports.letterhead import get_letterhead
 from signpost.mail import send_notification

@@ -8,10 +8,10 @@ from django.db.models.signals import post_save, pre_delete, pre_save
 
 from governance.documents.approval_status import BEGUN
 from governance.models import Indicator, Person, PlanAction, PlanAmendment, ReportingLink, Risk
+from governance.models.hiding.reader import unredacted
 from governance.plan.rounds import selectors
 from governance.plan.rounds.actions.rounds import revoke_link
 from governance.plan.rounds.items import Subject
-from governance.privacy.hiding.reader import unredacted
 
 
 def connect() -> None:

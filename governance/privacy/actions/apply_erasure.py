@@ -16,13 +16,13 @@ from governance.core.ledger.serializers import subject_of
 from governance.documents import attachments
 from governance.exceptions import raise_if_errors
 from governance.models import Erasure, ErasureRequest, KeptFile, Person, Pin, PinnedFile
+from governance.models.hiding.matching import Edit, TextMatcher, normalize_text
 from governance.privacy.actions.erase_row import erase_from_row
 from governance.privacy.erasure import blockers, governed, leftovers, plan, scope, wagtail_copies
 from governance.privacy.erasure.cells import Cell
 from governance.privacy.erasure.mentions import Mention
 from governance.privacy.erasure.occurrences import Occurrence, find_occurrences, group_edits
 from governance.privacy.erasure.scope import ErasureTarget
-from governance.privacy.hiding.matching import Edit, TextMatcher, normalize_text
 from governance.signals import files_erased
 from signpost.database.erasure import ERASED
 from signpost.errors import ErrorDetail

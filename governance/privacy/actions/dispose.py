@@ -11,6 +11,7 @@ from django.db.models import Model, QuerySet
 from django.utils import timezone
 
 from governance.coproduction.consultations.actions.comments import withdraw_comment
+from governance.core import permissions
 from governance.core.ledger import chain
 from governance.core.ledger.actors import Actor
 from governance.core.ledger.serializers import subject_of
@@ -58,7 +59,7 @@ def validate_rule_change(
     authority: str | None = None,
     reason: str | None = None,
 ) -> list[str]:
-    errors = erase.validate_officer(by)
+    errors = permissions.validate_officer(by)
     if months is not None and any(
         record_class.code == retention_rule.record_class and record_class.months is None for record_class in CLASSES
     ):
@@ -127,7 +128,7 @@ def place_hold(*, subject: Model, reason: str, by: Person, until: date | None = 
 
 
 def validate_hold(*, subject: Model, by: Person, reason: str | None = None, until: date | None = None) -> list[str]:
-    errors = erase.validate_officer(by)
+    errors = permissions.validate_officer(by)
     if LegalHold.objects.filter(subject=subject_of(subject), lifted_at=None).exists():
         errors.append(ErrorDetail("This record is already under a legal hold.", code="already_held"))
     if reason is not None and not reason.strip():
@@ -138,7 +139,7 @@ def validate_hold(*, subject: Model, by: Person, reason: str | None = None, unti
 def holds_due_for_review(officer: Person, on: date) -> QuerySet[LegalHold]:
     """Return the legal holds that are due for this officer to review."""
     due = LegalHold.objects.filter(lifted_at=None, until__lte=on).order_by("until")
-    return due.none() if erase.validate_officer(officer) else due
+    return due.none() if permissions.validate_officer(officer) else due
 
 
 def extend_hold(*, placed: LegalHold, reason: str, by: Person, until: date | None = None) -> LegalHold:
@@ -171,7 +172,7 @@ def lift_hold(*, placed: LegalHold, reason: str, by: Person) -> LegalHold:
 
 
 def validate_hold_change(*, placed: LegalHold, by: Person, reason: str | None = None) -> list[str]:
-    errors = erase.validate_officer(by)
+    errors = permissions.validate_officer(by)
     if placed.lifted_at:
         errors.append(ErrorDetail("This legal hold has already been lifted.", code="hold_already_lifted"))
     if reason is not None and not reason.strip():

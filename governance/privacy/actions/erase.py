@@ -12,10 +12,9 @@ from wagtail import hooks
 
 from governance.core.ledger import chain
 from governance.core.ledger.serializers import subject_of
-from governance.core.permissions import INFORMATION_POSTS
+from governance.core.permissions import validate_officer
 from governance.exceptions import raise_if_errors
 from governance.models import (
-    Appointment,
     ConsultationComment,
     Erasure,
     ErasureRequest,
@@ -25,6 +24,11 @@ from governance.models import (
     Person,
 )
 from governance.models.data_protection import NAME_PREFIX
+from governance.models.hiding.columns import text_columns
+from governance.models.hiding.hidden import withheld
+from governance.models.hiding.kinds import KINDS
+from governance.models.hiding.matching import matchers_for
+from governance.models.hiding.reader import unredacted
 from governance.privacy import retention
 from governance.privacy.actions import apply_erasure
 from governance.privacy.erasure import blockers as erasure_blockers
@@ -32,11 +36,6 @@ from governance.privacy.erasure import governed, leftovers
 from governance.privacy.erasure import plan as erasure_plan
 from governance.privacy.erasure import scope as erasure_scope
 from governance.privacy.erasure.mentions import Mention
-from governance.privacy.hiding.columns import text_columns
-from governance.privacy.hiding.hidden import withheld
-from governance.privacy.hiding.kinds import KINDS
-from governance.privacy.hiding.matching import matchers_for
-from governance.privacy.hiding.reader import unredacted
 from signpost.database.erasure import ERASED
 from signpost.errors import ErrorDetail
 
@@ -229,14 +228,6 @@ def _validate_open(request: ErasureRequest) -> list[str]:
     if request.state == ErasureRequest.State.ASKED:
         return []
     return [ErrorDetail(f"This request is closed ({request.get_state_display().lower()}).", code="request_closed")]
-
-
-def validate_officer(by: Person) -> list[str]:
-    appointments = Appointment.objects.on(timezone.localdate()).filter(post__in=INFORMATION_POSTS, person=by)
-    if appointments.exists():
-        return []
-    message = "Only the data protection officer or the monitoring officer can do this."
-    return [ErrorDetail(message, code="not_data_protection_officer")]
 
 
 def _blocking_errors(row: Model) -> list[str]:

@@ -18,11 +18,11 @@ from governance.core.ledger.serializers import serialize_row, subject_of
 from governance.documents.priorities import delete_erased_priorities
 from governance.models import Decision, Edition, Erasure, ErasureRequest, LedgerEntry, LedgerPayload, Person, Pin, Risk
 from governance.models.bodies import new_salt
+from governance.models.hiding.columns import SLUG_COLUMN
+from governance.models.hiding.matching import Edit, apply_edits, drop_overlaps
+from governance.models.hiding.reader import neutral_slug, unredacted
 from governance.privacy.erasure import wagtail_copies
 from governance.privacy.erasure.cells import Cell, write_cell
-from governance.privacy.hiding.columns import SLUG_COLUMN
-from governance.privacy.hiding.matching import Edit, apply_edits, drop_overlaps
-from governance.privacy.hiding.reader import neutral_slug, unredacted
 from governance.signals import record_changed
 from signpost.database.erasure import ERASED
 

@@ -8,10 +8,10 @@ from datetime import date
 
 from django.utils import timezone
 
+from governance.core import permissions
 from governance.core.ledger import chain
 from governance.exceptions import raise_if_errors
 from governance.models import Decision, Meeting, Person, Rectification
-from governance.privacy.actions import erase
 from governance.rules import double_submit
 from governance.signals import record_changed
 from signpost.errors import ErrorDetail
@@ -35,7 +35,7 @@ def add_note(*, about: Decision | Meeting, note: str, asked_on: date, by: Person
 def validate_note(
     *, about: Decision | Meeting, by: Person, note: str | None = None, asked_on: date | None = None
 ) -> list[str]:
-    errors = erase.validate_officer(by)
+    errors = permissions.validate_officer(by)
     if isinstance(about, Decision) and Decision.objects.filter(replaces=about).exists():
         message = "This decision has been corrected. Add the note to the new record."
         errors.append(ErrorDetail(message, code="decision_re_recorded"))

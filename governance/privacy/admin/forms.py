@@ -9,16 +9,16 @@ from django.utils.html import format_html, strip_tags
 from django.utils.text import Truncator
 
 from governance.core.ledger.serializers import subject_of
+from governance.core.redaction.references import column_label
 from governance.models import Body, Edition, ErasureRequest, KeptFile, Pin, PinnedFile, RetentionRule
+from governance.models.hiding.columns import text_columns
+from governance.models.hiding.hidden import withheld_parts
 from governance.privacy.admin.mentions import MentionsField
 from governance.privacy.erasure import blockers as erasure_blockers
 from governance.privacy.erasure import plan as erasure_plan
 from governance.privacy.erasure import scope as erasure_scope
 from governance.privacy.erasure.mentions import MIN_NAME_LENGTH, merge_mentions
 from governance.privacy.erasure.scope import ErasureTarget
-from governance.privacy.hiding.columns import text_columns
-from governance.privacy.hiding.hidden import withheld_parts
-from governance.privacy.redaction.references import column_label
 from governance.privacy.retention import DueForDisposal
 from governance.ui.base_forms import BaseActionForm, ReasonForm
 from governance.ui.fields import DayInput, set_choices, textarea

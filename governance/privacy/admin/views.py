@@ -11,6 +11,7 @@ from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils import timezone
 
+from governance.core import permissions
 from governance.core.ledger.serializers import subject_of
 from governance.models import ErasureRequest, LegalHold, Person, RetentionRule
 from governance.privacy import retention, subject_access
@@ -34,7 +35,7 @@ COLUMNS = [field.name for field in fields(subject_access.SearchMatch)]
 @read_only_view
 def subject_access_search(request: HttpRequest) -> HttpResponse:
     """Show the search form and its results, or download the results."""
-    errors = get_blocking_errors(erase.validate_officer, by=get_current_person(request))
+    errors = get_blocking_errors(permissions.validate_officer, by=get_current_person(request))
     search_form = SubjectAccessForm(request.GET or None)
     matches = subject_access.search_by_name(**search_form.cleaned_data) if not errors and search_form.is_valid() else []
     if matches and (file_format := request.GET.get("as")):
@@ -158,5 +159,5 @@ def _render_disposal(
         ),
         can_agree=any(not errors for _, errors, _ in waiting),
         holds=[(hold, get_record_url(hold)) for hold in LegalHold.objects.filter(lifted_at=None)],
-        blocking_errors=get_blocking_errors(erase.validate_officer, by=by),
+        blocking_errors=get_blocking_errors(permissions.validate_officer, by=by),
     )

@@ -24,8 +24,8 @@ from governance.models import (
     Pin,
     PriorApproval,
 )
+from governance.models.hiding.related_rows import related_subjects
 from governance.privacy.erasure.scope import ENDED_STATES, disposed_with, is_copy_of_current_draft
-from governance.privacy.hiding.related_rows import related_subjects
 from governance.rules.effective_dates import UNANSWERED
 from governance.states import TO_COME
 from signpost.errors import ErrorDetail

@@ -13,7 +13,7 @@ from wagtail.blocks import StreamValue
 from wagtail.fields import StreamField
 from wagtail.models import Page
 
-from governance.privacy.hiding.reader import unredacted
+from governance.models.hiding.reader import unredacted
 
 _TEXT_FIELDS = (models.CharField, models.TextField, models.JSONField, StreamField, models.FileField)
 

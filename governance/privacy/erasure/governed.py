@@ -14,15 +14,15 @@ from governance.core.ledger import registry as ledger_registry
 from governance.core.ledger.serializers import subject_of
 from governance.documents.pages import GovernedPage
 from governance.models import ConsultationComment, Edition, LedgerPayload, Person, Pin, Reviewer, SubmittedUpdate
+from governance.models.hiding.columns import text_columns
+from governance.models.hiding.hidden import withheld_parts
+from governance.models.hiding.matching import TextMatcher
+from governance.models.hiding.reader import neutral_slug, unredacted
 from governance.privacy.erasure import blockers
 from governance.privacy.erasure.cells import Cell, find_cells, get_current_model, list_text_fields
 from governance.privacy.erasure.mentions import Mention, Record, build_mention, build_name_matchers, merge_mentions
 from governance.privacy.erasure.occurrences import Form, Occurrence, find_occurrences, may_mention
 from governance.privacy.erasure.scope import row_of
-from governance.privacy.hiding.columns import text_columns
-from governance.privacy.hiding.hidden import withheld_parts
-from governance.privacy.hiding.matching import TextMatcher
-from governance.privacy.hiding.reader import neutral_slug, unredacted
 
 # Their text is not in the ledger, but erasing it is.
 UNRECORDED_MODELS = (ConsultationComment, Reviewer, SubmittedUpdate)

@@ -4,8 +4,8 @@ import hashlib
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
+from governance.models.hiding.matching import NameMatcher, TextMatcher, has_letters, normalize_text, squash
 from governance.privacy.erasure.occurrences import Form, Occurrence, Quote
-from governance.privacy.hiding.matching import NameMatcher, TextMatcher, has_letters, normalize_text, squash
 
 MIN_NAME_LENGTH = 2
 _OUTCOMES = {

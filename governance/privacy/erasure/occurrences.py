@@ -8,10 +8,10 @@ from enum import Enum, auto
 
 from django.db.models import FileField, SlugField
 
+from governance.models.hiding.markup import Passage, Span, read_passages, split_around_tags
+from governance.models.hiding.matching import Edit, TextMatcher, read_address, searchable_text, squash
+from governance.models.hiding.stored_json import StoredString, iter_strings
 from governance.privacy.erasure.cells import Cell
-from governance.privacy.hiding.markup import Passage, Span, read_passages, split_around_tags
-from governance.privacy.hiding.matching import Edit, TextMatcher, read_address, searchable_text, squash
-from governance.privacy.hiding.stored_json import StoredString, iter_strings
 from signpost.database.erasure import ERASED
 
 # JSON keys whose values only code writes, those that hold a slug or a file's name, and those that hold a name.

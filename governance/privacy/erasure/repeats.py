@@ -8,6 +8,7 @@ from django.db.models import Model
 from django.utils.text import slugify
 
 from governance.core.ledger.serializers import subject_of
+from governance.core.redaction import report_files
 from governance.models import (
     Appendix,
     Document,
@@ -25,6 +26,17 @@ from governance.models import (
     SubmittedUpdate,
     TextCorrection,
 )
+from governance.models.hiding import cleaned_copies, indicators
+from governance.models.hiding.hidden import (
+    build_short_matchers,
+    scopes,
+    shared_labels,
+    titles_of_open_texts,
+    withheld_parts,
+)
+from governance.models.hiding.kinds import KINDS
+from governance.models.hiding.matching import TextMatcher, matchers_for
+from governance.models.hiding.related_rows import repeat_scopes
 from governance.privacy.erasure import governed
 from governance.privacy.erasure.scope import (
     ErasureTarget,
@@ -33,18 +45,6 @@ from governance.privacy.erasure.scope import (
     row_of,
     target_for,
 )
-from governance.privacy.hiding import cleaned_copies, indicators
-from governance.privacy.hiding.hidden import (
-    build_short_matchers,
-    scopes,
-    shared_labels,
-    titles_of_open_texts,
-    withheld_parts,
-)
-from governance.privacy.hiding.kinds import KINDS
-from governance.privacy.hiding.matching import TextMatcher, matchers_for
-from governance.privacy.hiding.related_rows import repeat_scopes
-from governance.privacy.redaction import report_files
 from signpost.database.erasure import ERASED
 
 

@@ -27,12 +27,12 @@ from governance.models import (
     SubmittedUpdate,
     TextCorrection,
 )
-from governance.privacy.hiding import cleaned_copies
-from governance.privacy.hiding.columns import SLUG_COLUMN, text_columns
-from governance.privacy.hiding.hidden import withheld_parts
-from governance.privacy.hiding.matching import has_letters, normalize_text
-from governance.privacy.hiding.reader import neutral_slug, unredacted
-from governance.privacy.hiding.versions import versions_of
+from governance.models.hiding import cleaned_copies
+from governance.models.hiding.columns import SLUG_COLUMN, text_columns
+from governance.models.hiding.hidden import withheld_parts
+from governance.models.hiding.matching import has_letters, normalize_text
+from governance.models.hiding.reader import neutral_slug, unredacted
+from governance.models.hiding.versions import versions_of
 from governance.states import EditionState
 from signpost.database.erasure import ERASED
 

@@ -9,12 +9,12 @@ from wagtail.contrib.redirects.models import Redirect
 from wagtail.models import Comment, ModelLogEntry, Page, PageLogEntry, Revision
 
 from governance.models import Edition, Pin
+from governance.models.hiding.matching import normalize_text, searchable_text
+from governance.models.hiding.reader import neutral_slug
 from governance.privacy.erasure import leftovers
 from governance.privacy.erasure import scope as erasure_scope
 from governance.privacy.erasure.cells import Cell, write_cell
 from governance.privacy.erasure.scope import ENDED_STATES
-from governance.privacy.hiding.matching import normalize_text, searchable_text
-from governance.privacy.hiding.reader import neutral_slug
 from signpost.database.erasure import ERASED
 
 

@@ -1,1 +1,1 @@
-"""Withhold published text, and decide who may read exempt or withheld text."""
+"""The screens that redact a record and lift a redaction. The actions are in `core.redaction`."""

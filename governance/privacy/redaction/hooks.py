@@ -5,7 +5,7 @@ from django.http import HttpRequest
 from django.urls import path
 from wagtail import hooks
 
-from governance.privacy.redaction import permissions
+from governance.core.redaction import permissions
 from governance.privacy.redaction.admin import actions, views
 from governance.privacy.redaction.admin.registers import RedactionRegisterViewSet
 from governance.ui import site

@@ -11,10 +11,10 @@ from django.db.models import Model
 
 from governance.core.ledger.serializers import subject_of
 from governance.models import Membership
-from governance.privacy.hiding.columns import PUBLIC_TEXT_COLUMNS, SLUG_COLUMN
-from governance.privacy.hiding.hidden import build_short_matchers, scopes, withheld_parts
-from governance.privacy.hiding.matching import TextMatcher
-from governance.privacy.hiding.related_rows import repeat_scopes
+from governance.models.hiding.columns import PUBLIC_TEXT_COLUMNS, SLUG_COLUMN
+from governance.models.hiding.hidden import build_short_matchers, scopes, withheld_parts
+from governance.models.hiding.matching import TextMatcher
+from governance.models.hiding.related_rows import repeat_scopes
 from signpost.database.erasure import ERASED
 
 

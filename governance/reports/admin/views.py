@@ -13,10 +13,10 @@ from wagtail.admin import messages
 
 from governance.core import permissions
 from governance.core.ledger.actors import Account
+from governance.core.redaction.permissions import can_open_files
 from governance.exceptions import ActionError
 from governance.meetings.admin.context import parts
 from governance.models import BoardReport, Person
-from governance.privacy.redaction.permissions import can_open_files
 from governance.reports import (
     actions,
     annex,

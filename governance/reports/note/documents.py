@@ -7,9 +7,9 @@ from datetime import date
 from django.contrib.humanize.templatetags.humanize import apnumber
 
 from governance.approvals.exports import get_summary
-from governance.approvals.selectors import workshop_as_at
 from governance.documents import approval_status
 from governance.documents import selectors as document_selectors
+from governance.documents.routes import workshop_as_at
 from governance.documents.selectors import DocumentOverview
 from governance.models import BoardReport, Consultation, Document, Edition, Pin, Workshop
 from governance.reports import sections, selectors

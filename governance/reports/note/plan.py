@@ -10,12 +10,12 @@ from django.template.defaultfilters import pluralize
 
 from governance.core.ledger import corrections
 from governance.models import Citation, Outturn, PlanYear, Priority
+from governance.models.hiding.matching import ORIGIN_OPENING
+from governance.models.hiding.reader import stored_value
 from governance.plan import selectors as plan_selectors
 from governance.plan.outturn import selectors as outturns
 from governance.plan.outturn.presenters import load_results
 from governance.plan.progress import ActionProgress, Status
-from governance.privacy.hiding.matching import ORIGIN_OPENING
-from governance.privacy.hiding.reader import stored_value
 from governance.reports import attention, outturn, sections, selectors
 from governance.reports.note.paragraphs import GeneratedParagraph
 from signpost.exports.outline import Table

@@ -8,7 +8,7 @@ from governance.core.files import actions as file_actions
 from governance.core.ledger import chain
 from governance.exceptions import raise_if_errors
 from governance.models import MeetingAction, Person, ResponseAttachment
-from governance.privacy.hiding.reader import public_redactor
+from governance.models.hiding.reader import public_redactor
 from governance.scrutiny import emails
 from signpost.errors import ErrorDetail
 

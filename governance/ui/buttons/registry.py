@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from governance.core.ledger.registry import get_model
 from governance.models import Person
-from governance.privacy.hiding.kinds import KINDS
+from governance.models.hiding.kinds import KINDS
 from governance.ui.base import AvailableAction
 from governance.ui.buttons.base import Actions
 from governance.ui.record_urls import is_discarded

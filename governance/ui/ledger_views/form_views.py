@@ -5,7 +5,7 @@ from typing import Any, TypeVar
 from django.db.models import Model
 from django.utils.text import capfirst
 
-from governance.privacy.hiding.reader import unredacted
+from governance.models.hiding.reader import unredacted
 from governance.ui.action_view import GovernanceActionView
 from signpost.screens.action_view import Crumb
 

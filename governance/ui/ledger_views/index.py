@@ -15,7 +15,7 @@ from wagtail.admin.views.generic import IndexView
 from wagtail.admin.widgets.button import Button
 from wagtail.coreutils import multigetattr
 
-from governance.privacy.hiding.reader import redacted_rows_filter
+from governance.models.hiding.reader import redacted_rows_filter
 from governance.ui.base import get_current_person
 from signpost.dates import format_date, format_date_time
 from signpost.exports.csv_export import to_csv

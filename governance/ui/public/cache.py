@@ -4,9 +4,9 @@ from collections.abc import Callable
 from functools import wraps
 from typing import Any, ParamSpec, TypeVar
 
-from governance.privacy.hiding.figures import FigureReader, read_figures_as
-from governance.privacy.hiding.hidden import Hidden
-from governance.privacy.hiding.reader import Redactor, as_the_public, unredacted
+from governance.models.hiding.figures import FigureReader, read_figures_as
+from governance.models.hiding.hidden import Hidden
+from governance.models.hiding.reader import Redactor, as_the_public, unredacted
 from signpost.caching.lookups import cache_until_changed
 
 P = ParamSpec("P")

@@ -12,7 +12,7 @@ from django.urls import reverse
 
 from governance.core.ledger import visibility
 from governance.documents import renaming
-from governance.privacy.hiding.reader import neutral_slug
+from governance.models.hiding.reader import neutral_slug
 
 
 class GoneError(Exception):

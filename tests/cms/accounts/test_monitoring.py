@@ -17,9 +17,9 @@ from cms.bootstrap.administrator import create_first_administrator
 from governance.audit import integrity, timeline
 from governance.bodies.actions import appointments, memberships, registers
 from governance.core.ledger import chain
+from governance.core.redaction.actions import withhold
 from governance.models import LedgerPayload, Post, Seat, Withholding
 from governance.privacy import subject_access
-from governance.privacy.redaction.actions import withhold
 from signpost.mail import mute_notifications
 from tests.cms.accounts.support import (
     PASSWORD,

@@ -5,12 +5,12 @@ import pytest
 from cms.accounts.groups import ROLES
 from cms.models import StrategiesPage, StrategyPage, User
 from governance.core.ledger import chain
+from governance.core.redaction.actions import withhold
 from governance.documents.actions import editions
 from governance.meetings.actions import action_items, papers, private_session, status
 from governance.meetings.minutes.actions.minutes import confirm_minutes
 from governance.meetings.minutes.actions.notes import write_notes
 from governance.models import Access, AgendaItem, Document, LegalKind, Minutes, Person, Post, Seat, Withholding
-from governance.privacy.redaction.actions import withhold
 from tests.cms.find.support import add_role, assert_results_open, create_user, find
 from tests.factories import governance as making
 from tests.governance.support import approval_rounds, plans

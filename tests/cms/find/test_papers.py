@@ -9,11 +9,11 @@ from cms.integrations.kept_files import actions as kept_files
 from cms.models import KeptFileText
 from governance.core.files import storage
 from governance.core.files.actions import store_file
+from governance.core.redaction.actions import withhold
 from governance.meetings.actions import action_items, papers, private_session, status, takedowns
 from governance.models import Access, ErasureRequest, LegalKind, Post, Withholding
 from governance.privacy import subject_access
 from governance.privacy.actions import dispose, erase
-from governance.privacy.redaction.actions import withhold
 from tests.cms.find.support import add_role, create_user, find
 from tests.factories import governance as making
 from tests.governance.support.prior_approvals import build_word_file

@@ -1,8 +1,8 @@
 """Finding a plan's actions by their updates and owners."""
 
+from governance.core.redaction.actions import withhold
 from governance.models import Post, Seat
 from governance.plan.actions import progress, revisions
-from governance.privacy.redaction.actions import withhold
 from tests.cms.find.support import create_user, find
 from tests.factories import governance as making
 from tests.governance.conftest import initial_data, plan

@@ -7,10 +7,10 @@ from django.utils import timezone
 
 from cms.integrations.document_search import build_priority_documents
 from governance.coproduction.consultations.actions import circulations, consultations
+from governance.core.redaction.actions import lift, withhold
 from governance.documents.actions.editions import amend_document
 from governance.models import Post, Withholding
 from governance.plan.actions import amendments, content, strategy
-from governance.privacy.redaction.actions import lift, withhold
 from search.indexing import actions as indexing_actions
 from tests.factories import governance as making
 from tests.governance.support import approval_rounds as rounds

@@ -14,9 +14,9 @@ from wagtail.images.models import Image
 from wagtail.models import PageViewRestriction, Site
 
 from cms.models import SiteSettings, StandardPage
+from governance.core.redaction.permissions import can_read_draft
 from governance.meetings.actions import private_session
 from governance.models import Access, LegalKind
-from governance.privacy.redaction.permissions import can_read_draft
 from localoffer.models import Provider, ProviderAccess, Service, Status
 from localoffer.providers import auth
 from tests.factories import governance as making

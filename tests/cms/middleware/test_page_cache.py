@@ -16,9 +16,9 @@ from wagtail.models import PageViewRestriction
 from cms.middleware.page_cache import CACHED_VIEWS
 from cms.models import StandardPage, User
 from cms.operations.jobs.schedule import sync_search_index
+from governance.core.redaction.actions import withhold
 from governance.models import Decision, Person, Withholding
 from governance.plan import selectors as plan_selectors
-from governance.privacy.redaction.actions import withhold
 from localoffer.imports.actions.run import import_services
 from localoffer.listings.actions.suspend import suspend
 from localoffer.listings.related import get_similar_listings

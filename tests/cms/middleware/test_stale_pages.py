@@ -13,8 +13,8 @@ from django.utils import timezone
 from wagtail.models import Page
 
 from cms.models import NewsPage, StandardPage, User
+from governance.core.redaction.actions import withhold
 from governance.models import Consultation, Decision, Person, Withholding
-from governance.privacy.redaction.actions import withhold
 from localoffer.listings.actions.suspend import suspend
 from localoffer.models import GuidePage, Location, Schedule, Service, TopicPage
 from signpost.caching.table_versions import UNVERSIONED_TABLES

@@ -9,8 +9,8 @@ from governance.bodies.actions import registers
 from governance.documents import approval_status
 from governance.documents.priorities import Priority, list_priorities
 from governance.models import Person, Pin, Post, StoredPriority
+from governance.models.hiding.reader import as_the_public
 from governance.plan.strategy import find_public_strategy
-from governance.privacy.hiding.reader import as_the_public
 from search.models import LoadedTable
 from tests.factories.governance import BY, council_officer
 from tests.governance.privacy.support import erase_row, withhold

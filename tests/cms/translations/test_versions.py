@@ -14,8 +14,8 @@ from cms.translations.selectors import document_versions
 from cms.translations.versions import actions
 from governance.approvals.actions import submit
 from governance.coproduction.consultations.actions import consultations
+from governance.core.redaction.actions import withhold
 from governance.models import Access, Post, Withholding
-from governance.privacy.redaction.actions import withhold
 from governance.rules.types import Privacy
 from search.indexing.actions import rebuild
 from search.models import LoadedTable

@@ -16,11 +16,11 @@ from wagtail import hooks
 from cms.launch.demo.dates import as_of
 from cms.models import User, WeeklyEmailPreference
 from governance.bodies.actions import memberships, registers
+from governance.core.redaction.actions import withhold
 from governance.meetings.actions import action_items
 from governance.models import Access, Person, Post, Seat, Withholding
 from governance.privacy import subject_access
 from governance.privacy.actions import erase
-from governance.privacy.redaction.actions import withhold
 from governance.states import Outcome
 from localoffer.models import BankHoliday
 from search import bootstrap

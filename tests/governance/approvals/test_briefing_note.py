@@ -5,14 +5,14 @@ from datetime import date, timedelta
 import pytest
 from django.utils import timezone
 
-from governance.approvals import selectors
 from governance.approvals.workshops import actions as workshop_actions
+from governance.core.redaction import report_files
+from governance.core.redaction.actions import withhold
+from governance.documents import routes
 from governance.exceptions import ActionError
 from governance.meetings.actions import agenda, papers, private_session, schedule
 from governance.models import Access, BoardReport
 from governance.plan.counts import describe_counts
-from governance.privacy.redaction import report_files
-from governance.privacy.redaction.actions import withhold
 from governance.reports import actions, briefing_note, formats
 from governance.states import Outcome
 from signpost.dates import format_date
@@ -45,7 +45,7 @@ def read(cast, draft, as_at=None):
 
 def complete(cast, draft, **changes):
     workshop = workshop_actions.complete_workshop(edition=draft, by=cast.lead, **(WORKSHOP_DETAILS | changes))
-    cast.route = selectors.default_route(draft)
+    cast.route = routes.default_route(draft)
     return workshop
 
 

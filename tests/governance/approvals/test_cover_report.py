@@ -9,10 +9,10 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.approvals.actions.submit import submit_edition
+from governance.core.redaction.actions import withhold
 from governance.documents.actions import implications
 from governance.meetings.actions import external
 from governance.models import Access, Decision, Submission, Withholding
-from governance.privacy.redaction.actions import withhold
 from governance.rules.types import Privacy
 from governance.states import Outcome
 from signpost.dates import format_weekday_date

@@ -10,12 +10,12 @@ from django.utils import timezone
 
 from governance.approvals import exports as cover_report
 from governance.approvals.actions.submit import submit_edition
+from governance.core.redaction.actions import withhold
 from governance.decisions.conditions.actions import send_changes
 from governance.decisions.conditions.delegates.actions import review_changes
 from governance.meetings.actions import agenda, papers, schedule
 from governance.models import Access, Condition, Submission, Withholding
-from governance.privacy.hiding.reader import as_the_public
-from governance.privacy.redaction.actions import withhold
+from governance.models.hiding.reader import as_the_public
 from governance.rules.types import Privacy
 from governance.states import Outcome
 from governance.ui.record_urls import get_item_url

@@ -9,12 +9,12 @@ from governance.approvals import public as route_steps
 from governance.approvals.actions import historic
 from governance.audit import integrity
 from governance.core.ledger import corrections
+from governance.core.redaction import actions as redaction_actions
 from governance.decisions.public import decision_records
 from governance.documents import approval_status
 from governance.documents.selectors import get_document_overview
 from governance.exceptions import ActionError
 from governance.models import Decision
-from governance.privacy.redaction import actions as redaction_actions
 from governance.states import EditionState, Outcome
 from signpost.errors import error_codes
 from tests.errors import raises_code

@@ -14,12 +14,12 @@ from governance.approvals.text_corrections import actions, permissions
 from governance.audit import integrity
 from governance.bodies.actions import registers
 from governance.core.files import snapshot_html
+from governance.core.redaction import actions as redaction_actions
 from governance.decisions.actions import amend, external, queries
 from governance.decisions.conditions.actions import send_changes
 from governance.documents import approval_status, draft_diff
 from governance.documents import exports as edition_export
 from governance.models import Body, Condition, Decision, TextCorrection, Withholding
-from governance.privacy.redaction import actions as redaction_actions
 from governance.reports import selectors as report_selectors
 from governance.rules.types import Resolution
 from governance.states import Outcome

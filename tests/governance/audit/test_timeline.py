@@ -13,12 +13,12 @@ from governance.bodies.actions import registers
 from governance.core.files import actions as file_actions
 from governance.core.ledger import actors, chain
 from governance.core.ledger import registry as ledger_registry
+from governance.core.redaction import actions as redaction_actions
 from governance.documents.actions import snapshots
 from governance.meetings.actions import action_items, attendance
 from governance.meetings.forward_plan import actions as forward_plan_actions
 from governance.models import Attendance, LedgerEntry, Person, Seat
 from governance.privacy.actions import erase, rectify
-from governance.privacy.redaction import actions as redaction_actions
 from governance.states import EditionState, MeetingState
 from signpost.database.erasure import ERASED
 from signpost.dates import format_time

@@ -10,15 +10,15 @@ from governance.approvals.text_corrections import actions as corrections
 from governance.approvals.workshops import actions as workshop_actions
 from governance.audit import integrity, versions
 from governance.core.ledger import visibility
+from governance.core.redaction import actions as redaction_actions
 from governance.decisions.conditions.actions import discharge, send_changes
 from governance.documents import approval_status
 from governance.documents import selectors as document_selectors
 from governance.documents.actions import editions
 from governance.models import Condition
+from governance.models.hiding.reader import as_the_public
 from governance.overview.discard import actions
 from governance.privacy.actions import erase
-from governance.privacy.hiding.reader import as_the_public
-from governance.privacy.redaction import actions as redaction_actions
 from governance.reports import pack_pages
 from governance.states import Outcome
 from signpost.exports.outline import as_text

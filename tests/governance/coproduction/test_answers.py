@@ -15,12 +15,12 @@ from governance.coproduction.comments import count_open_comments, list_comments
 from governance.coproduction.consultations.actions import circulations, comments, consultations
 from governance.coproduction.consultations.selectors import tagged_themes
 from governance.core.ledger import chain
+from governance.core.redaction.actions import withhold
 from governance.exceptions import ActionError
 from governance.models import FeedbackTheme, LedgerPayload
+from governance.models.hiding.reader import as_the_public
 from governance.privacy import subject_access
 from governance.privacy.actions import erase
-from governance.privacy.hiding.reader import as_the_public
-from governance.privacy.redaction.actions import withhold
 from tests import accounts
 from tests.errors import raises_code
 from tests.governance.coproduction.consultations.support import add_comment, circulate, consultation_details

@@ -13,10 +13,10 @@ from governance.approvals import exports as cover_report
 from governance.coproduction import actions
 from governance.coproduction.actions import answers
 from governance.coproduction.consultations.actions import comments
+from governance.core.redaction.actions import withhold
 from governance.meetings.actions import agenda, external, papers, schedule
 from governance.models import FeedbackTheme, StakeholderGroup, Submission, Withholding
-from governance.privacy.hiding.reader import as_the_public
-from governance.privacy.redaction.actions import withhold
+from governance.models.hiding.reader import as_the_public
 from signpost.exports.outline import as_text
 from tests.governance.coproduction.consultations.support import CLINICIAN, circulate
 from tests.governance.privacy.support import erase_row

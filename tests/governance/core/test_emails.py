@@ -15,13 +15,13 @@ from governance.approvals.actions import adopt, submit
 from governance.audit import integrity, timeline
 from governance.bodies.actions import appointments, memberships
 from governance.core import emails
+from governance.core.redaction.actions import withhold
 from governance.decisions.actions import confirm
 from governance.decisions.actions.meeting_dates import correct_meeting
 from governance.decisions.conditions.actions import send_changes
 from governance.decisions.conditions.delegates.actions import review_changes
 from governance.meetings.actions import action_items, agenda, papers, schedule, status
 from governance.models import Access, Basis, Condition, Decision, LegalKind, MeetingAction, Post, Seat
-from governance.privacy.redaction.actions import withhold
 from governance.scrutiny.actions import recommendations
 from governance.states import ConditionState, Outcome
 from signpost.mail import mute_notifications

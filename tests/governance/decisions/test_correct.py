@@ -13,6 +13,7 @@ from governance.approvals.actions import historic
 from governance.approvals.public import get_route_steps
 from governance.audit import integrity
 from governance.bodies.actions import appointments
+from governance.core.redaction.actions import withhold
 from governance.decisions.actions import confirm, correct, external, meeting_dates
 from governance.decisions.conditions.actions import discharge, send_changes
 from governance.decisions.confirmation_summary import build_summary
@@ -24,7 +25,6 @@ from governance.meetings.minutes.actions.minutes import confirm_minutes, publish
 from governance.meetings.minutes.actions.notes import write_notes
 from governance.meetings.minutes.exports import corrected_decisions, minutes
 from governance.models import OPEN_STATES, Access, Basis, Body, Condition, Decision, LedgerPayload, Post
-from governance.privacy.redaction.actions import withhold
 from governance.reports import sections
 from governance.rules.types import Privacy, Resolution
 from governance.states import EditionState, Outcome

@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.audit import integrity
+from governance.core.redaction import actions as redaction_actions
 from governance.decisions import shortfalls
 from governance.decisions.actions import confirm
 from governance.decisions.public import decision_records
@@ -18,7 +19,6 @@ from governance.meetings.exports.decision_notice import notice
 from governance.meetings.minutes.exports.minutes import minutes
 from governance.models import Access, Decision, ErasureRequest, LegalKind, Terms, Withholding
 from governance.privacy.actions import erase
-from governance.privacy.redaction import actions as redaction_actions
 from tests.factories import governance as making
 from tests.governance.decisions.support import NO_PAPERS_SHORTFALL, URGENCY_REASON, decision_form
 from tests.governance.support import officers

@@ -9,9 +9,9 @@ from docx import Document
 from wagtail.models import GroupPagePermission, Page
 
 from cms.models import StrategyPage
+from governance.core.redaction import actions as redaction_actions
 from governance.meetings.actions import private_session
 from governance.models.submissions import Access
-from governance.privacy.redaction import actions as redaction_actions
 from signpost.exports.formats import available_formats
 from tests import accounts
 from tests.answers import response_text

@@ -3,11 +3,11 @@
 import pytest
 
 from governance.audit import integrity
+from governance.core.redaction.actions import withhold
 from governance.documents.actions import editions
 from governance.documents.next_edition import remove_years
 from governance.exceptions import ActionError
 from governance.models import Post, Withholding
-from governance.privacy.redaction.actions import withhold
 from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.support import approval_rounds, todo

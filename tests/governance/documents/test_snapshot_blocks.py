@@ -19,10 +19,10 @@ from governance.approvals.text_corrections.preview import preview_correction
 from governance.audit import integrity
 from governance.core.files import images, snapshot_html
 from governance.core.ledger.canonical_json import canonical
+from governance.core.redaction import actions as redaction_actions
 from governance.documents import draft_diff, text_diff
 from governance.documents.actions import snapshots
 from governance.exceptions import ActionError
-from governance.privacy.redaction import actions as redaction_actions
 from governance.states import EditionState
 from localoffer.models import SharedContact
 from signpost.exports.formats import FORMATS

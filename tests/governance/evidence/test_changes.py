@@ -6,13 +6,13 @@ import pytest
 from django.utils import timezone
 
 from governance.approvals import exports as cover_report
+from governance.core.redaction.actions import withhold
 from governance.documents.actions import editions
 from governance.documents.selectors import get_document_overview
 from governance.evidence import actions
 from governance.meetings.actions import agenda, papers, schedule
 from governance.models import Document, Submission, Withholding
-from governance.privacy.hiding.reader import as_the_public
-from governance.privacy.redaction.actions import withhold
+from governance.models.hiding.reader import as_the_public
 from governance.reports import pack_pages
 from signpost.exports.outline import as_text
 from tests.factories import governance as making

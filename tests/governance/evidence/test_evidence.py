@@ -2,12 +2,12 @@ from datetime import date
 
 import pytest
 
+from governance.core.redaction import actions as redaction_actions
 from governance.documents.actions import editions
 from governance.evidence import actions, selectors
 from governance.exceptions import ActionError
 from governance.models import InspectionCriterion, Withholding
 from governance.plan.actions import years
-from governance.privacy.redaction import actions as redaction_actions
 from tests.errors import raises_code
 from tests.factories.governance import BY
 

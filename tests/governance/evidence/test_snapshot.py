@@ -9,6 +9,7 @@ from cms.models import SelfEvaluationPage
 from governance.approvals.text_corrections import actions as corrections
 from governance.audit import integrity
 from governance.bodies.actions.appointments import appoint
+from governance.core.redaction.actions import withhold
 from governance.decisions.conditions.actions import send_changes
 from governance.documents import approval_status, draft_diff, text_diff
 from governance.documents import exports as edition_export
@@ -17,7 +18,6 @@ from governance.evidence import actions, selectors, snapshot
 from governance.exceptions import ActionError
 from governance.models import Condition, Post, Withholding
 from governance.privacy.actions import erase
-from governance.privacy.redaction.actions import withhold
 from governance.reports import pack_pages
 from governance.states import Outcome
 from signpost.exports.outline import GENERATED

@@ -1,7 +1,7 @@
 """A site's first public figure is noticed at once."""
 
+from governance.models.hiding.figures import FigureReader, read_figures_as
 from governance.overview.public import has_content
-from governance.privacy.hiding.figures import FigureReader, read_figures_as
 from tests.governance.indicators.tables import load, row
 
 

@@ -9,12 +9,12 @@ from django.utils import timezone
 from cms.word.parts import Part
 from cms.word.revision import CurrentDraft
 from governance.core.files.actions import store_file
+from governance.core.redaction.actions import withhold
 from governance.decisions.actions import confirm
 from governance.meetings.actions import agenda, papers, schedule, status, takedowns
 from governance.meetings.admin.papers.forms import PublishForm
 from governance.models import Access, ErasureRequest, Paper, Post
 from governance.privacy.actions import erase
-from governance.privacy.redaction.actions import withhold
 from governance.states import Outcome
 from tests.factories.governance import council_officer, recent_start_time, record_decision, required_fields
 from tests.governance.support import approval_rounds

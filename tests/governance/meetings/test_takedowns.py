@@ -7,6 +7,7 @@ from django.urls import resolve, reverse
 
 from cms.operations.logs.redaction import redact_path
 from governance.core.files.actions import store_file
+from governance.core.redaction.actions import withhold
 from governance.exceptions import ActionError
 from governance.meetings.actions import agenda, papers, schedule, status, takedowns
 from governance.meetings.admin.papers.forms import describe_oversight
@@ -14,7 +15,6 @@ from governance.meetings.packs.content import load_content
 from governance.meetings.papers import current_papers, is_taken_down, status_label
 from governance.models import ErasureRequest, Post, Withholding
 from governance.privacy.actions import erase
-from governance.privacy.redaction.actions import withhold
 from tests import accounts
 from tests.errors import raises_code
 from tests.factories import governance as making

@@ -9,13 +9,13 @@ from django.utils import timezone
 
 from governance.audit import timeline
 from governance.core.ledger import chain
+from governance.core.redaction import actions as redaction_actions
 from governance.documents.actions import editions
 from governance.meetings.actions import agenda, schedule, status, unfinished_business
 from governance.models import Document, PlanYear
 from governance.overview.discard import actions
 from governance.plan.actions import content, years
 from governance.privacy.actions import erase
-from governance.privacy.redaction import actions as redaction_actions
 from governance.states import SubmissionState
 from signpost.dates import format_date
 from signpost.errors import error_codes

@@ -12,12 +12,12 @@ from django.utils import timezone
 
 from cms.launch.demo.dates import as_of
 from cms.weekly_email.actions import send_weekly_emails
+from governance.core.redaction.actions import withhold
 from governance.documents import draft_diff
 from governance.exceptions import ActionError
 from governance.models import Post
 from governance.plan import selectors
 from governance.plan.actions import content, progress, years
-from governance.privacy.redaction.actions import withhold
 from governance.reports import sections
 from tests.errors import raises_code
 from tests.factories import governance as making

@@ -13,6 +13,7 @@ from django.urls import reverse
 from governance.bodies.actions import appointments, registers
 from governance.core.ledger import chain
 from governance.core.permissions import PERMISSION
+from governance.core.redaction.read_guard import UnredactedReadError
 from governance.exceptions import ActionError
 from governance.indicators import actions
 from governance.indicators.periods import parse_period
@@ -20,10 +21,9 @@ from governance.indicators.selectors import get_series
 from governance.meetings.admin.papers.my_papers import PAPERS
 from governance.middleware import OfficerReadingMiddleware, PublicReadingMiddleware
 from governance.models import Body, Indicator, LedgerPayload, Measure, Pin, Post, Reading
+from governance.models.hiding.reader import unredacted
 from governance.plan.actions import content, years
 from governance.plan.scorecard import get_scorecard
-from governance.privacy.hiding.reader import unredacted
-from governance.privacy.redaction.read_guard import UnredactedReadError
 from tests.errors import raises_code
 from tests.factories import governance as factories
 from tests.governance.indicators.tables import BY, set_council

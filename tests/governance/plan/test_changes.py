@@ -9,6 +9,7 @@ from django.utils import timezone
 from cms.launch.demo.dates import as_of
 from governance.approvals.actions.submit import submit_edition
 from governance.audit import integrity
+from governance.core.redaction.actions import withhold
 from governance.documents import approval_status
 from governance.exceptions import ActionError
 from governance.indicators.actions import save_indicator
@@ -20,7 +21,6 @@ from governance.models.submissions import Access
 from governance.plan import measures, selectors
 from governance.plan.actions import amendments, content, progress, revisions
 from governance.plan.blocks import PlanPriorityBlock
-from governance.privacy.redaction.actions import withhold
 from governance.reports import sections
 from governance.rules.types import Privacy
 from signpost.dates import format_date

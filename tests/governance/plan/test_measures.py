@@ -9,16 +9,16 @@ from django.test.utils import CaptureQueriesContext
 
 from governance.audit import integrity
 from governance.core.ledger import chain
+from governance.core.redaction.actions import withhold
 from governance.exceptions import ActionError
 from governance.indicators import actions, charts
 from governance.indicators.periods import list_periods
 from governance.models import LedgerPayload, Measure, Post, ReportingRound
+from governance.models.hiding.reader import as_the_public
 from governance.plan import measures
 from governance.plan.actions import content, revisions, years
 from governance.plan.rounds.actions import rounds
 from governance.privacy.actions import erase
-from governance.privacy.hiding.reader import as_the_public
-from governance.privacy.redaction.actions import withhold
 from tests.errors import raises_code
 from tests.factories.governance import council_officer
 from tests.governance.indicators.tables import BY, load, row

@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from cms.integrations import document_search
 from cms.launch.demo.dates import as_of
+from governance.core.redaction.actions import withhold
 from governance.documents import approval_status
 from governance.documents.actions import editions, reviews
 from governance.exceptions import ActionError
@@ -19,7 +20,6 @@ from governance.plan.actions import carry_over, content, progress, revisions, ye
 from governance.plan.actions.strategy import link_plan
 from governance.plan.outturn.actions import publish_outturn
 from governance.plan.strategy import PublicStrategy, choose_public_titles, section_key
-from governance.privacy.redaction.actions import withhold
 from signpost.dates import format_date
 from tests.errors import raises_code
 from tests.factories.governance import council_officer

@@ -10,10 +10,10 @@ from django.utils.html import strip_tags
 from governance.approvals import exports as cover_report
 from governance.approvals.actions import adopt
 from governance.models import BoardReport
+from governance.models.hiding.reader import as_the_public
 from governance.plan import measures, target_checks
 from governance.plan.actions import content, progress, years
 from governance.plan.blocks import PlanPriorityBlock
-from governance.privacy.hiding.reader import as_the_public
 from governance.reports import highlight, pack_index, pack_pages
 from governance.reports import selectors as report_selectors
 from signpost.exports.outline import as_text

@@ -3,10 +3,10 @@
 from wagtail.models import Comment, CommentReply
 
 from governance.core.ledger.serializers import subject_of
+from governance.core.redaction import actions as redaction_actions
 from governance.models import ErasureRequest, Withholding
 from governance.privacy.actions import erase
 from governance.privacy.erasure import plan
-from governance.privacy.redaction import actions as redaction_actions
 
 ERASURE_DETAILS = {"basis": ErasureRequest.Basis.PERSON, "reason": "The family asked in writing."}
 COMMENT_TEXT = "Ask Nia Nurse about this."

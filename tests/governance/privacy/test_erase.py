@@ -13,6 +13,7 @@ from governance.bodies.actions import memberships, registers
 from governance.core.files import actions as file_actions
 from governance.core.files import storage
 from governance.core.ledger import chain, erasure_triggers
+from governance.core.redaction import actions as redaction_actions
 from governance.decisions.actions import confirm, queries
 from governance.exceptions import ActionError
 from governance.meetings.actions import papers
@@ -30,11 +31,10 @@ from governance.models import (
     Seat,
     Terms,
 )
+from governance.models.hiding.matching import normalize_text
 from governance.privacy import retention
 from governance.privacy.actions import dispose, erase
 from governance.privacy.erasure import plan as erasure_plan
-from governance.privacy.hiding.matching import normalize_text
-from governance.privacy.redaction import actions as redaction_actions
 from signpost.database.erasure import ERASED
 from signpost.errors import error_codes
 from tests.errors import raises_code

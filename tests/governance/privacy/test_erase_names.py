@@ -26,9 +26,9 @@ from governance.models import (
     Person,
     Seat,
 )
+from governance.models.hiding.reader import as_the_public
 from governance.privacy.actions import erase
 from governance.privacy.erasure import governed
-from governance.privacy.hiding.reader import as_the_public
 from governance.states import EditionState
 from signpost.database.erasure import ERASED
 from tests.errors import raises_code

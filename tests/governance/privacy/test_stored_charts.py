@@ -4,7 +4,7 @@ import pytest
 
 from cms.models import StrategyPage
 from governance.indicators.actions import save_indicator
-from governance.privacy.hiding.indicators import PRIVATE_NOTICE, hide_indicators, hide_small_counts
+from governance.models.hiding.indicators import PRIVATE_NOTICE, hide_indicators, hide_small_counts
 from tests.governance.indicators.tables import BY, load, row, set_council
 
 TITLE = "Young people who start a supported internship"

@@ -17,6 +17,8 @@ from governance.core.files import storage
 from governance.core.files.actions import store_file
 from governance.core.ledger import visibility
 from governance.core.ledger.serializers import subject_of
+from governance.core.redaction import report_files
+from governance.core.redaction.actions import withhold
 from governance.indicators import actions as indicator_actions
 from governance.indicators.areas import Area
 from governance.indicators.periods import parse_period
@@ -24,8 +26,6 @@ from governance.meetings.actions import agenda, papers, private_session, schedul
 from governance.meetings.actions.papers import correct_paper
 from governance.meetings.volumes import list_volumes
 from governance.models import Access, BoardReport, Indicator, LegalKind, Paper, Reading, Seat
-from governance.privacy.redaction import report_files
-from governance.privacy.redaction.actions import withhold
 from governance.reports import actions, annex, briefing_note, formats, highlight, inspection_pack
 from governance.rules.exempt_information import describe_ground
 from signpost.exports.letterhead import Letterhead

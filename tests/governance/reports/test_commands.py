@@ -12,9 +12,9 @@ from django.core.management import CommandError, call_command
 from django.utils import timezone
 
 from governance import verify
+from governance.core.redaction.actions import withhold
 from governance.meetings.actions import private_session
 from governance.models import Access, Withholding
-from governance.privacy.redaction.actions import withhold
 from tests.factories import governance as making
 from tests.governance.reports.conftest import save
 from tests.governance.support import marked_text

@@ -8,12 +8,12 @@ from django.urls import reverse
 from docx import Document as WordFile
 
 from governance.approvals.actions import historic
+from governance.core.redaction import report_files
+from governance.core.redaction.actions import withhold
 from governance.exceptions import ActionError
 from governance.models import Document, LedgerPayload, PlanYear, Priority, ReportParagraph
 from governance.plan.actions import content
 from governance.privacy.actions import erase
-from governance.privacy.redaction import report_files
-from governance.privacy.redaction.actions import withhold
 from governance.reports import actions, briefing_note, formats
 from governance.states import Outcome
 from signpost.exports.letterhead import Letterhead

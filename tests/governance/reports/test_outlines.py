@@ -9,9 +9,9 @@ from PIL import Image as Picture
 from pypdf import PdfReader
 
 from governance.approvals.actions import historic
+from governance.core.redaction.actions import withhold
 from governance.exceptions import ActionError
 from governance.models import BoardReport, Document, Withholding
-from governance.privacy.redaction.actions import withhold
 from governance.reports import attention, briefing_note, formats, highlight
 from governance.states import Outcome
 from signpost.exports.formats import FORMATS

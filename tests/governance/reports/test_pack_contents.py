@@ -7,9 +7,9 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.core.files.actions import store_file
+from governance.core.redaction.actions import withhold
 from governance.meetings.actions import agenda, papers, schedule
 from governance.models import Access, Document, Withholding
-from governance.privacy.redaction.actions import withhold
 from signpost.dates import format_date, months_after
 from tests.factories import governance as making
 from tests.governance.reports.conftest import past_edition

@@ -12,6 +12,7 @@ from django.utils import timezone
 from docx import Document as WordFile
 
 from governance.bodies.actions import registers
+from governance.core.redaction.actions import withhold
 from governance.exceptions import ActionError
 from governance.indicators import actions as indicator_actions
 from governance.indicators.areas import Area
@@ -19,7 +20,6 @@ from governance.indicators.periods import parse_period
 from governance.models import BoardReport, Body, Indicator, PlanAction, PlanYear, ProgressUpdate, Reading
 from governance.plan.actions import amendments, content, progress, revisions, years
 from governance.plan.rounds.actions import rounds, updates
-from governance.privacy.redaction.actions import withhold
 from governance.reports import (
     actions,
     briefing_note,

@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from governance.audit import timeline
 from governance.core.ledger import corrections
+from governance.core.redaction import actions as redaction_actions
 from governance.exceptions import ActionError
 from governance.meetings.actions import action_items
 from governance.meetings.actions.recommendations import correct_recommendation
@@ -15,7 +16,6 @@ from governance.meetings.exports import action_sheet, agenda
 from governance.meetings.minutes.actions import minutes
 from governance.models import Appointment, LedgerPayload, LegalKind, Post
 from governance.privacy.actions import erase
-from governance.privacy.redaction import actions as redaction_actions
 from governance.scrutiny.actions import corrections as wording
 from governance.scrutiny.actions import recommendations
 from signpost.exports.outline import as_text

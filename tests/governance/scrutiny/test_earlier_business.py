@@ -5,6 +5,8 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
+from governance.core.redaction import report_files
+from governance.core.redaction.actions import withhold
 from governance.exceptions import ActionError
 from governance.meetings.actions import action_items, papers, private_session, schedule, status, takedowns
 from governance.meetings.actions.agenda import list_item
@@ -14,8 +16,6 @@ from governance.meetings.volumes import list_supplements
 from governance.models import Access, Meeting, MeetingAction, Post, Withholding
 from governance.overview.next_steps.jobs import Job
 from governance.overview.next_steps.meetings import list_steps
-from governance.privacy.redaction import report_files
-from governance.privacy.redaction.actions import withhold
 from governance.reports import new_responses
 from governance.scrutiny import selectors
 from governance.scrutiny.actions import questions, recommendations

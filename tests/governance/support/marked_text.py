@@ -18,7 +18,7 @@ from governance.models import (
     PlannedDecision,
     Seat,
 )
-from governance.privacy.hiding.columns import PUBLIC_TEXT_COLUMNS, SLUG_COLUMN
+from governance.models.hiding.columns import PUBLIC_TEXT_COLUMNS, SLUG_COLUMN
 from tests.factories import governance as making
 from tests.factories.governance import BY
 

@@ -3,7 +3,7 @@
 from django.urls import reverse
 
 from governance.models import Decision, Document, Meeting
-from governance.privacy.hiding.reader import as_the_public
+from governance.models.hiding.reader import as_the_public
 from tests import answers
 
 

@@ -9,6 +9,7 @@ from governance.approvals.prior_approvals.actions import add_document
 from governance.approvals.text_corrections.actions import send_correction
 from governance.bodies.admin.viewsets import BodyAdmin, PersonAdmin
 from governance.core.files import actions as file_actions
+from governance.core.redaction import actions as redaction_actions
 from governance.decisions.conditions.actions import send_changes
 from governance.documents.actions.editions import create_document
 from governance.meetings.actions import papers
@@ -29,7 +30,6 @@ from governance.models import (
     Withholding,
 )
 from governance.privacy.actions import erase
-from governance.privacy.redaction import actions as redaction_actions
 from governance.states import Outcome
 from governance.ui import site
 from governance.ui.buttons import registry as action_registry

@@ -7,7 +7,7 @@ from wagtail.models import CollectionViewRestriction, PageViewRestriction
 
 from cms.integrations import file_search
 from cms.models import FileText, HomePage, StandardPage
-from governance.privacy.hiding.hidden import Hidden
+from governance.models.hiding.hidden import Hidden
 from localoffer.models import GlossaryEntry, GlossaryPage, TopicIndexPage, TopicPage
 from search.bootstrap import set_up_synonyms
 from search.documents import SITE_KINDS

@@ -6,11 +6,11 @@ from datetime import date, timedelta
 
 from cms.launch.demo.dates import weekday
 from cms.launch.demo.governance.steps import BOARD, CABINET, get_body, get_person, hold_scrutiny_meeting, moment
+from governance.core.redaction import actions as redaction_actions
 from governance.decisions.actions import duty_overrides
 from governance.meetings.actions import action_items
 from governance.models import Condition, ErasureRequest, Meeting, Override, Person, Withholding
 from governance.privacy.actions import erase, rectify
-from governance.privacy.redaction import actions as redaction_actions
 from governance.scrutiny.actions import corrections, recommendations
 from governance.states import MeetingState
 

@@ -9,10 +9,10 @@ from django.utils.text import slugify
 
 from governance.approvals.prior_approvals import actions, permissions, selectors, validators
 from governance.core.files.actions import validate_file
+from governance.core.redaction.permissions import can_open_files
 from governance.meetings.packs.content import get_extension
 from governance.meetings.packs.file_warnings import check_stored_file
 from governance.models import Body, Document, Edition, Person, PriorApproval
-from governance.privacy.redaction.permissions import can_open_files
 from governance.ui.base_forms import BaseActionForm, BaseCorrectionForm, ReasonForm
 from governance.ui.fields import DayInput, DocumentField, set_queryset
 from signpost.hidden_content.check import check_file

@@ -10,10 +10,10 @@ from django.urls import reverse
 from governance.approvals.prior_approvals import actions, permissions, selectors, validators
 from governance.approvals.prior_approvals.admin.actions import ACTIONS
 from governance.approvals.prior_approvals.admin.forms import AddForm
+from governance.core.redaction.permissions import can_open_files
 from governance.documents.admin.views import get_crumb
 from governance.models import PriorApproval
 from governance.plan.imports.actions import validate_import
-from governance.privacy.redaction.permissions import can_open_files
 from governance.ui.action_view import GovernanceActionView
 from governance.ui.base import get_blocking_errors, get_current_person, read_only_view, render_admin
 from governance.ui.buttons import registry as action_registry

@@ -7,9 +7,9 @@ from django import forms
 from django.template.loader import render_to_string
 from django.utils.safestring import SafeString
 
-from governance.approvals import selectors
 from governance.approvals.workshops import actions as workshop_actions
 from governance.coproduction.admin.forms import ask_who_took_part
+from governance.documents import routes
 from governance.models import Body, Route, Workshop
 from governance.plan.priority_offers.selectors import Offer, list_offers
 from governance.ui.base_forms import ActionModelForm, BaseActionForm
@@ -31,8 +31,8 @@ class PlanWorkshopForm(ActionModelForm):
         help_texts = {"draft_due_on": "When the draft should be ready for approval."}
 
     def configure(self, about: Workshop) -> None:
-        set_queryset(self, "route", selectors.workshop_routes())
-        if about.pk or selectors.workshop_routes().count() < 2:
+        set_queryset(self, "route", routes.workshop_routes())
+        if about.pk or routes.workshop_routes().count() < 2:
             del self.fields["route"]
 
     def clean(self) -> dict[str, Any]:

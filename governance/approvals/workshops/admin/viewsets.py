@@ -8,7 +8,6 @@ from django.http import Http404, HttpRequest
 from django.shortcuts import get_object_or_404
 from django.urls import URLPattern, path, reverse
 
-from governance.approvals import selectors
 from governance.approvals.actions import default_route
 from governance.approvals.workshops import actions as workshop_actions
 from governance.approvals.workshops.admin.forms import (
@@ -17,6 +16,7 @@ from governance.approvals.workshops.admin.forms import (
     DefaultRouteForm,
     PlanWorkshopForm,
 )
+from governance.documents import routes
 from governance.models import Edition, Person, Workshop
 from governance.ui.action_view import GovernanceActionView
 from governance.ui.base import get_blocking_errors, get_current_person
@@ -100,14 +100,14 @@ class WorkshopViewSet(LedgerViewSet):
     search_fields = ["edition__title", "venue"]
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Workshop]:
-        return selectors.current_workshops().reverse()
+        return routes.current_workshops().reverse()
 
     def get_row(self, request: HttpRequest, pk: int | None = None, parent_pk: int | None = None) -> Workshop:
         """Return the draft's workshop, or an unsaved one on the most likely route."""
         edition = get_object_or_404(Edition, pk=pk)
-        if workshop := selectors.workshop_for(edition):
+        if workshop := routes.workshop_for(edition):
             return workshop
-        route = selectors.default_route(edition) or selectors.workshop_routes().first()
+        route = routes.default_route(edition) or routes.workshop_routes().first()
         return Workshop(edition=edition, route=route) if route else Workshop(edition=edition)
 
     def get_crumbs(self, row: Workshop) -> list[Crumb]:
@@ -121,7 +121,7 @@ class WorkshopViewSet(LedgerViewSet):
 
     def get_index_context(self, request: HttpRequest, context: dict[str, Any]) -> dict[str, Any]:
         by = get_current_person(request)
-        has_route = selectors.workshop_routes().exists()
+        has_route = routes.workshop_routes().exists()
         can_create_route = not has_route and not get_blocking_errors(default_route.validate_default_route, by=by)
         return {"has_route": has_route, "can_create_route": can_create_route}
 

@@ -22,7 +22,7 @@ from governance.core.ledger.actors import Actor, System
 from governance.core.ledger.serializers import subject_of
 from governance.exceptions import raise_if_errors
 from governance.models import Consultation, ConsultationComment, FeedbackTheme, LegalHold, Person, Reviewer
-from governance.privacy.hiding.related_rows import related_subjects
+from governance.models.hiding.related_rows import related_subjects
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 

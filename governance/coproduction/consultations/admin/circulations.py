@@ -17,9 +17,9 @@ from governance.coproduction.consultations.admin.viewsets import BaseConsultatio
 from governance.core.emails import absolute_url
 from governance.core.files import snapshot_html
 from governance.core.permissions import validate_document_lead
+from governance.core.redaction.permissions import redactor_for
+from governance.core.redaction.private_answers import get_editions_read_in_full
 from governance.models import Consultation, ConsultationComment, Reviewer
-from governance.privacy.redaction.permissions import redactor_for
-from governance.privacy.redaction.private_answers import get_editions_read_in_full
 from governance.ui.action_view import GovernanceActionView
 from governance.ui.base import get_blocking_errors, get_current_person, read_only_view, render_admin
 from governance.ui.ledger_views import LedgerFormView, ViewSetActionView

@@ -14,8 +14,8 @@ from governance.coproduction.consultations import results, selectors
 from governance.coproduction.consultations.actions import comments, consultations
 from governance.coproduction.consultations.admin import forms, held_comments
 from governance.coproduction.sections import section_headings
+from governance.core.redaction.permissions import redactor_for
 from governance.models import Consultation, ConsultationComment, Person
-from governance.privacy.redaction.permissions import redactor_for
 from governance.ui.action_view import GovernanceActionView
 from governance.ui.base import get_blocking_errors, get_current_person, read_only_view, render_admin
 from governance.ui.ledger_views import LedgerViewSet, ViewSetActionView

@@ -5,11 +5,11 @@ from typing import Any
 from django.http import HttpRequest
 
 from governance.core.ledger import corrections
+from governance.core.redaction import permissions as redaction_permissions
 from governance.meetings.actions import external as external_meetings
 from governance.meetings.admin.agenda.panel import get_current_decisions
 from governance.meetings.minutes.actions import minutes as minutes_actions
 from governance.models import AgendaItem, Meeting, Person
-from governance.privacy.redaction import permissions as redaction_permissions
 from governance.ui.base import AvailableAction
 from governance.ui.buttons import registry as action_registry
 

@@ -8,6 +8,7 @@ from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 
 from governance.core.permissions import validate_document_lead
+from governance.core.redaction import permissions as redaction_permissions
 from governance.decisions.conditions import exports as text_changes_export
 from governance.decisions.conditions import text_changes
 from governance.decisions.conditions.actions import send_changes
@@ -15,7 +16,6 @@ from governance.decisions.conditions.admin import presenters
 from governance.decisions.conditions.admin.forms import SendChangesForm
 from governance.documents import amendments, draft_diff
 from governance.models import Decision, Edition, Pin
-from governance.privacy.redaction import permissions as redaction_permissions
 from governance.ui.action_view import GovernanceActionView
 from governance.ui.base import read_only_view
 from signpost.exports.responses import file_response

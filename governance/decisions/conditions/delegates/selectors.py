@@ -5,8 +5,8 @@ from django.utils import timezone
 
 from governance.core import permissions
 from governance.core.ledger.serializers import subject_of
+from governance.core.redaction.permissions import redactor_for
 from governance.models import Condition, Override, Person, Post
-from governance.privacy.redaction.permissions import redactor_for
 from governance.rules import separation_of_duties
 from signpost.errors import ErrorDetail
 

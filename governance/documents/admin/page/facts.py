@@ -10,6 +10,7 @@ from django.urls import reverse
 
 from governance.approvals.text_corrections.actions import find_correctable_text
 from governance.core import permissions
+from governance.core.redaction.permissions import can_read_draft
 from governance.documents import draft_diff, implications, renaming
 from governance.documents.actions import snapshots
 from governance.documents.admin.page.loader import FactLoader
@@ -31,9 +32,8 @@ from governance.models import (
     Submission,
     Workshop,
 )
+from governance.models.hiding.reader import unredacted
 from governance.plan.snapshot import NO_PRIORITIES
-from governance.privacy.hiding.reader import unredacted
-from governance.privacy.redaction.permissions import can_read_draft
 from governance.rules import approval_routes
 from governance.states import EditionState
 from governance.ui.base import AvailableAction, get_current_person, is_information_officer

@@ -8,14 +8,13 @@ from functools import cached_property
 from django.db.models import Min
 from django.utils import timezone
 
-from governance.approvals import selectors as approval_selectors
 from governance.approvals.public import Step, get_route_steps_by_edition
-from governance.approvals.route_choice import RouteChooser
 from governance.coproduction.selectors import groups_not_engaged_by_edition
 from governance.core.ledger.serializers import subject_of
 from governance.decisions.conditions import agenda_items
-from governance.documents import approval_status, implications, renaming
+from governance.documents import approval_status, implications, renaming, routes
 from governance.documents.drafting.selectors import Handover, get_handovers
+from governance.documents.routes import RouteChooser
 from governance.meetings import papers
 from governance.models import (
     AgendaItem,
@@ -53,7 +52,7 @@ class FactLoader:
 
     @cached_property
     def workshops(self) -> dict[int, Workshop]:
-        return approval_selectors.get_workshops(self._editions)
+        return routes.get_workshops(self._editions)
 
     @cached_property
     def started_on(self) -> dict[int, date]:

@@ -6,13 +6,12 @@ from typing import Any
 
 from governance.audit import versions
 from governance.coproduction.admin import tab as coproduction_tab
+from governance.core.redaction.permissions import can_open_files
 from governance.decisions.admin.external import actions as external_actions
-from governance.documents import corrections as correction_selectors
-from governance.documents import text_diff
+from governance.documents import corrections, text_diff
 from governance.documents.admin.page.facts import EditionFacts
 from governance.meetings.draft_papers import selectors as draft_papers
 from governance.models import Condition, Decision
-from governance.privacy.redaction.permissions import can_open_files
 from governance.states import CORRECTABLE, ConditionState
 from governance.ui.buttons import registry as action_registry
 from signpost.exports.formats import available_formats
@@ -41,7 +40,7 @@ def _text(facts: EditionFacts) -> dict[str, Any]:
     context: dict[str, Any] = {
         "draft": draft,
         "formats": available_formats(),
-        "corrections": correction_selectors.list_corrections(facts.approved_text),
+        "corrections": corrections.list_corrections(facts.approved_text),
         "may_open_files": draft.pin and can_open_files(draft.pin, facts.request.user),
     }
     waiting = facts.open_submission

@@ -7,7 +7,7 @@ from django import forms
 from governance.meetings.actions.action_items import CLOSED_STATES
 from governance.meetings.admin.forms import LaterMeetingForm
 from governance.models import Body, MeetingAction, Person
-from governance.privacy.hiding.reader import stored_value
+from governance.models.hiding.reader import stored_value
 from governance.scrutiny.actions import corrections, recommendations
 from governance.scrutiny.admin.forms import RECEIVED_ON_HELP_TEXT, ResponseFieldsMixin
 from governance.ui.base_forms import ActionModelForm, BaseActionForm, BaseCorrectionForm

@@ -30,7 +30,7 @@ from governance.models import (
     Person,
 )
 from governance.models.decisions.decision import DecisionQuerySet
-from governance.privacy.hiding.boilerplate import is_boilerplate
+from governance.models.hiding.boilerplate import is_boilerplate
 from governance.rules import exempt_information
 from governance.states import HAS_MET, MeetingState
 from signpost.errors import ErrorDetail

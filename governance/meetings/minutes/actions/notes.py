@@ -12,7 +12,7 @@ from governance.meetings.minutes import minutes_text
 from governance.meetings.minutes.actions import minutes as minutes_actions
 from governance.meetings.minutes.exports import minutes_record
 from governance.models import KeptFile, Meeting, Minutes, Person
-from governance.privacy.hiding.reader import as_the_public
+from governance.models.hiding.reader import as_the_public
 from governance.rules import exempt_information
 from signpost.errors import ErrorDetail
 

@@ -5,9 +5,9 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 
 from governance.core.files import storage
+from governance.core.redaction import permissions as redaction_permissions
 from governance.meetings.admin.context import crumb
 from governance.models import Minutes
-from governance.privacy.redaction import permissions as redaction_permissions
 from governance.ui.base import read_only_view, render_admin
 from signpost.exports import letterhead
 

@@ -16,7 +16,7 @@ from governance.meetings.minutes.exports import corrected_decisions, minutes_rec
 from governance.meetings.minutes.exports.minutes_record import format_label
 from governance.models import AgendaItem, Condition, Decision, Meeting, MeetingAction, Minutes
 from governance.models.decisions.decision import DecisionQuerySet, LaterStatus
-from governance.privacy.hiding.reader import redacted
+from governance.models.hiding.reader import redacted
 from governance.rules import exempt_information
 from signpost.exports.outline import Bullets, Outline, Paragraph, Part, as_text, paragraphs
 from signpost.exports.outline import parse_text as as_parts

@@ -15,7 +15,7 @@ from governance.meetings.minutes.exports import minutes_shortfalls
 from governance.meetings.minutes.exports.standing_items import StandingItems
 from governance.models import AgendaItem, Condition, Decision, Interest, Meeting, MeetingAction
 from governance.models.decisions.decision import LaterStatus
-from governance.privacy.hiding.reader import redacted
+from governance.models.hiding.reader import redacted
 from governance.rules import attendance as attendance_rules
 from governance.rules import exempt_information, quorum, voting
 from governance.states import Outcome

@@ -9,7 +9,7 @@ from django.utils.text import capfirst, get_text_list
 from governance.decisions import selectors as decision_selectors
 from governance.decisions import shortfalls
 from governance.models import AgendaItem, Decision
-from governance.privacy.hiding.reader import redacted
+from governance.models.hiding.reader import redacted
 from governance.rules import exempt_information
 from signpost.exports.outline import Paragraph, paragraphs
 

@@ -12,7 +12,7 @@ from governance.meetings.minutes import minutes_text
 from governance.meetings.minutes.exports.minutes import is_former_checkpoint, is_generated_line, of_version
 from governance.meetings.minutes.exports.minutes_record import format_rejection
 from governance.models import Minutes
-from governance.privacy.hiding.reader import as_the_public
+from governance.models.hiding.reader import as_the_public
 from signpost.comparison.changes import Change, Paragraph
 from signpost.comparison.engine import between_lines
 from signpost.exports import to_docx

@@ -8,7 +8,7 @@ from bs4 import Tag
 
 from governance.meetings.minutes import minutes_text
 from governance.models import AgendaItem
-from governance.privacy.hiding.matching import normalize_text
+from governance.models.hiding.matching import normalize_text
 from governance.rules import exempt_information
 
 HEADING_TAGS = ("h2", "h3", "h4")

@@ -2,12 +2,12 @@
 
 from django.utils import timezone
 
+from governance.core.redaction.permissions import rights_of
 from governance.models import PlanYear
+from governance.models.hiding.reader import as_the_public
 from governance.plan import selectors
 from governance.plan.admin.table.rows import ActionRow, load_rows
 from governance.plan.exports import plan_workbook
-from governance.privacy.hiding.reader import as_the_public
-from governance.privacy.redaction.permissions import rights_of
 from signpost.exports.to_xlsx import Cell, Row, Worksheet
 
 COLUMNS = {

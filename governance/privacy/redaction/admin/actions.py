@@ -1,7 +1,7 @@
 """Admin actions for redacting a record and lifting a redaction."""
 
-from governance.privacy.hiding.kinds import KINDS
-from governance.privacy.redaction import actions as redaction_actions
+from governance.core.redaction import actions as redaction_actions
+from governance.models.hiding.kinds import KINDS
 from governance.privacy.redaction.admin.forms import LiftForm, WithholdForm
 from governance.ui.buttons.base import Actions, RecordActionView
 from governance.ui.buttons.registry import MODELS

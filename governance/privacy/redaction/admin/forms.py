@@ -9,11 +9,11 @@ from django.db.models import Model
 from django.utils.html import format_html
 from django.utils.text import Truncator
 
+from governance.core.redaction import actions as redaction_actions
+from governance.core.redaction.references import choices, column_label, row_of
 from governance.exceptions import ActionError
 from governance.models import Edition, Pin, Withholding
-from governance.privacy.hiding.matching import split_paragraphs
-from governance.privacy.redaction import actions as redaction_actions
-from governance.privacy.redaction.references import choices, column_label, row_of
+from governance.models.hiding.matching import split_paragraphs
 from governance.privacy.redaction.short_words import Mention, find_mentions
 from governance.ui.base_forms import BaseActionForm, ReasonForm
 from governance.ui.fields import set_choices, textarea

@@ -4,8 +4,8 @@ from django.db.models import QuerySet
 from django.http import HttpRequest
 from django.urls import reverse
 
+from governance.core.redaction.actions import validate_monitoring_officer
 from governance.models import Person, Withholding
-from governance.privacy.redaction.actions import validate_monitoring_officer
 from governance.ui.registers import RegisterViewSet
 from signpost.screens.action_view import Crumb
 

@@ -4,7 +4,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
 
-from governance.privacy.redaction import references
+from governance.core.redaction import references
 from governance.privacy.redaction.admin.forms import ReferenceForm
 from governance.ui.base import read_only_view, render_admin
 from governance.ui.buttons import registry as action_registry

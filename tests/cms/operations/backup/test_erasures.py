@@ -11,9 +11,9 @@ from wagtail.models import Page
 from cms.operations.backup import create, scheduled
 from cms.operations.jobs import scheduler
 from cms.operations.jobs.schedule import get_schedule
+from governance.core.redaction import actions as redaction_actions
 from governance.models import ErasureRequest, Post, Withholding
 from governance.privacy.actions import erase
-from governance.privacy.redaction import actions as redaction_actions
 from tests.factories import governance as making
 
 JOB = "backup_after_erasure"

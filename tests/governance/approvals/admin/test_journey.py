@@ -7,10 +7,10 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.approvals.actions import submit
+from governance.core.redaction import actions as redaction_actions
 from governance.documents.actions import editions, implications
 from governance.meetings.actions import agenda, papers, schedule
 from governance.models import Decision, Edition, Meeting, Post, Submission, Withholding
-from governance.privacy.redaction import actions as redaction_actions
 from governance.states import EditionState, MeetingState
 from tests.factories.governance import council_officer, recent_start_time
 from tests.governance.support import approval_rounds, officers

@@ -11,12 +11,12 @@ from cms.integrations.document_search import build_strategy_documents
 from governance.approvals.prior_approvals import actions
 from governance.audit import integrity
 from governance.core.files import storage
+from governance.core.redaction.actions import withhold
 from governance.documents.actions.editions import create_document
 from governance.exceptions import ActionError
 from governance.models import Document, PriorApproval
 from governance.privacy import subject_access
 from governance.privacy.actions import erase
-from governance.privacy.redaction.actions import withhold
 from governance.reports import inspection_pack
 from signpost.exports.letterhead import Letterhead
 from tests.errors import raises_code

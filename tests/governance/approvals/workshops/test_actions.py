@@ -6,7 +6,6 @@ import pytest
 from django.utils import timezone
 
 from governance import bootstrap
-from governance.approvals import selectors
 from governance.approvals.actions import default_route, submit
 from governance.approvals.admin.forms import SubmitForm
 from governance.approvals.public import get_route_steps
@@ -14,7 +13,7 @@ from governance.approvals.workshops import actions as workshop_actions
 from governance.audit import timeline
 from governance.bodies.actions import registers
 from governance.core.ledger import visibility
-from governance.documents import implications
+from governance.documents import implications, routes
 from governance.documents.actions.implications import record_implication
 from governance.exceptions import ActionError
 from governance.models import Access, BoardReport, Document, Route, RouteStage, Workshop
@@ -87,7 +86,7 @@ def test_completing_it_moves_the_draft_on_and_later_revisions_do_not_undo_that(c
 def test_other_routes_and_other_kinds_of_document_need_no_workshop(cast, draft):
     assert submit.validate_submission(edition=draft, route=cast.route, by=cast.lead) == []
     draft.document.kind = Document.Kind.JSNA
-    assert selectors.default_route(draft) is None
+    assert routes.default_route(draft) is None
 
 
 @pytest.mark.parametrize(
@@ -114,7 +113,7 @@ def test_only_the_lead_officer_records_it_and_only_on_a_workshop_route(cast, dra
 
 def test_it_can_be_cancelled_until_the_draft_is_submitted_and_corrected_afterwards(cast, draft, default):
     workshop_actions.cancel_workshop(workshop=complete(draft, cast), reason="Wrong draft.", by=cast.lead)
-    assert selectors.workshop_for(draft) is None
+    assert routes.workshop_for(draft) is None
 
     second = complete(draft, cast)
     submit.submit_edition(edition=draft, route=default, by=cast.lead)
@@ -168,11 +167,11 @@ def test_one_health_inequalities_statement_answers_both_boards(cast, draft):
 def test_a_report_sees_a_workshop_from_when_it_was_held_or_arranged(cast, draft):
     today = timezone.localdate()
     workshop = workshop_actions.plan_workshop(edition=draft, held_on=today + timedelta(days=7), by=cast.lead)
-    assert selectors.workshop_as_at(draft, today) == workshop
-    assert selectors.workshop_as_at(draft, HELD_ON) is None
+    assert routes.workshop_as_at(draft, today) == workshop
+    assert routes.workshop_as_at(draft, HELD_ON) is None
 
     complete(draft, cast)
-    assert selectors.workshop_as_at(draft, HELD_ON) == workshop
+    assert routes.workshop_as_at(draft, HELD_ON) == workshop
 
 
 def test_the_public_sees_the_workshop_on_the_route(client, cast, draft, default):
@@ -190,7 +189,7 @@ def test_the_workshop_of_a_private_draft_is_private(client, cast, draft, default
     submit.submit_edition(edition=draft, route=default, privacy=privacy, public_title="A strategy", by=cast.lead)
 
     assert client.get(workshop.get_absolute_url()).status_code == 404
-    assert selectors.workshop_as_at(draft, HELD_ON) is None
+    assert routes.workshop_as_at(draft, HELD_ON) is None
     assert visibility.grounds(f"workshop:{workshop.pk}")
 
 
@@ -200,7 +199,7 @@ def test_a_draft_is_public_from_its_workshop_and_goes_through_both_boards(client
     approval_rounds.adopt(cast, approval_rounds.draft(cast, "The old strategy.", slug="2019"))
     assert "In development" in client.get(history_url(draft)).text
 
-    cast.route = selectors.default_route(draft)
+    cast.route = routes.default_route(draft)
     approval_rounds.adopt(cast, draft)
 
     assert states(draft) == ["done"] * 4

@@ -5,8 +5,8 @@ from django.utils import timezone
 
 from governance.bodies.actions import appointments, memberships
 from governance.core import permissions
+from governance.core.redaction import actions as redaction_actions
 from governance.models import Membership, Post, Seat, Withholding
-from governance.privacy.redaction import actions as redaction_actions
 from tests.factories import governance as making
 from tests.governance.support import officers
 from tests.governance.support.action_forms import action_url, submit_action

@@ -21,12 +21,12 @@ from governance.coproduction.consultations.permissions import can_review
 from governance.coproduction.sections import split_sections
 from governance.coproduction.selectors import public_editions
 from governance.core.ledger import chain
+from governance.core.redaction.actions import lift, withhold
 from governance.exceptions import ActionError
 from governance.models import Access, ErasureRequest, LedgerPayload, Person
 from governance.privacy import subject_access
 from governance.privacy.actions import erase
 from governance.privacy.erasure import scope as erasure_scope
-from governance.privacy.redaction.actions import lift, withhold
 from governance.reports import pack_pages
 from governance.rules.types import Privacy
 from tests.errors import raises_code

@@ -4,8 +4,8 @@ import pytest
 
 from governance.coproduction.consultations.actions import consultations
 from governance.coproduction.consultations.public.open_consultations import list_for_topics
+from governance.core.redaction.actions import withhold
 from governance.models import Post, Withholding
-from governance.privacy.redaction.actions import withhold
 from localoffer.models import GuideIndexPage, GuidePage, GuideTerm, Term
 from tests.factories.governance import council_officer
 from tests.governance.coproduction.consultations.support import consultation_details

@@ -10,14 +10,14 @@ from wagtail.models import Page
 from governance.audit import integrity
 from governance.coproduction.consultations.actions import circulations
 from governance.coproduction.consultations.permissions import can_review
+from governance.core.redaction.actions import withhold
 from governance.documents.actions import snapshots
 from governance.exceptions import ActionError
 from governance.models import Pin
+from governance.models.hiding.reader import as_the_public
 from governance.privacy import subject_access
 from governance.privacy.actions import erase
 from governance.privacy.admin.forms import ApproveErasureForm
-from governance.privacy.hiding.reader import as_the_public
-from governance.privacy.redaction.actions import withhold
 from tests.errors import raises_code
 from tests.governance.support import approval_rounds
 

@@ -17,10 +17,10 @@ from governance.coproduction.actions import answers
 from governance.coproduction.comments import list_comments
 from governance.coproduction.consultations import emails
 from governance.coproduction.consultations.actions import circulations, comments, consultations
+from governance.core.redaction.actions import withhold
 from governance.exceptions import ActionError
 from governance.meetings.actions import agenda, papers, schedule
 from governance.models import Access, ConsultationComment
-from governance.privacy.redaction.actions import withhold
 from governance.rules.types import Privacy
 from tests.errors import raises_code
 from tests.governance.coproduction.consultations.support import (

@@ -7,12 +7,12 @@ from django.utils import timezone
 
 from cms.launch.demo.dates import as_of
 from governance.audit import integrity
+from governance.core.redaction import actions as redaction_actions
 from governance.decisions.actions import amend
 from governance.decisions.conditions.actions import discharge as conditions
 from governance.decisions.conditions.actions import send_changes
 from governance.documents import approval_status
 from governance.models import Condition, Withholding
-from governance.privacy.redaction import actions as redaction_actions
 from governance.states import EditionState, Outcome
 from tests.factories.governance import (
     condition,

@@ -10,10 +10,10 @@ from governance import verify
 from governance.bodies.actions import registers
 from governance.core.files import actions as file_actions
 from governance.core.ledger import checkpoints
+from governance.core.redaction import actions as redaction_actions
 from governance.decisions.actions import confirm
 from governance.meetings.actions import agenda, attendance, papers, schedule, status
 from governance.models import Membership, Post, Seat, Withholding
-from governance.privacy.redaction import actions as redaction_actions
 from governance.rules.types import NewCondition, Votes
 from governance.states import Outcome
 from tests.factories import governance as making

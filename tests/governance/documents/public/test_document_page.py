@@ -5,8 +5,8 @@ from bs4 import BeautifulSoup
 from django.urls import resolve
 
 from governance.coproduction import actions as coproduction
+from governance.core.redaction.actions import withhold
 from governance.models import Post, Withholding
-from governance.privacy.redaction.actions import withhold
 from governance.ui.public.glossary import find_terms
 from tests.factories.governance import council_officer
 from tests.governance.support.approval_rounds import decide, draft, submit

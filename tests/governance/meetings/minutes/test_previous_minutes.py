@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.audit import integrity
+from governance.core.redaction.actions import withhold
 from governance.meetings.actions import agenda, private_session, schedule, work_programme
 from governance.meetings.exports.registry import KINDS
 from governance.meetings.minutes import minutes_text
@@ -15,7 +16,6 @@ from governance.meetings.minutes.actions.minutes import publish_minutes
 from governance.meetings.minutes.actions.notes import write_notes
 from governance.meetings.packs.content import load_content
 from governance.models import Access
-from governance.privacy.redaction.actions import withhold
 from governance.ui.record_urls import get_detail_url
 from signpost.errors import error_codes
 from signpost.exports.outline import as_text

@@ -12,11 +12,11 @@ from pypdf import PdfReader, PdfWriter
 from pypdf.generic import RectangleObject
 
 from governance.core.files.actions import store_file
+from governance.core.redaction.actions import withhold
 from governance.meetings.actions import agenda, papers, private_session
 from governance.meetings.packs import storage
 from governance.models import Access, ErasureRequest, Post, Withholding
 from governance.privacy.actions import erase
-from governance.privacy.redaction.actions import withhold
 from signpost.exports.formats import FORMATS
 from signpost.exports.letterhead import Letterhead
 from signpost.exports.outline import Outline, PinnedText

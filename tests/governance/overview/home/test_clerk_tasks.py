@@ -8,6 +8,7 @@ from django.utils import timezone
 from governance.approvals.actions import submit as submit_actions
 from governance.bodies.actions import appointments, registers, terms
 from governance.core.files import actions as file_actions
+from governance.core.redaction import actions as redaction_actions
 from governance.decisions import follow_up
 from governance.decisions.actions import confirm, duty_overrides, publish
 from governance.exceptions import ActionError
@@ -16,7 +17,6 @@ from governance.meetings.forward_plan import actions as forward_plan_actions
 from governance.meetings.minutes.actions import minutes as minutes_actions
 from governance.models import Condition, ImplicationType, LegalKind, Override, Post, Seat, Terms, Withholding
 from governance.privacy.actions import erase
-from governance.privacy.redaction import actions as redaction_actions
 from governance.scrutiny.call_in import actions as call_in_actions
 from governance.states import Outcome
 from tests.errors import raises_code

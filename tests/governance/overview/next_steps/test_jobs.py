@@ -14,6 +14,7 @@ from governance.approvals.prior_approvals import actions as uploads
 from governance.approvals.text_corrections import actions as corrections
 from governance.approvals.workshops import actions as workshop_actions
 from governance.core.files.actions import store_file
+from governance.core.redaction.actions import withhold
 from governance.decisions.actions import amend, publish, queries
 from governance.decisions.actions.external import record_external_decision
 from governance.decisions.conditions.actions import send_changes
@@ -41,7 +42,6 @@ from governance.overview.next_steps import meetings
 from governance.overview.next_steps.jobs import Job
 from governance.overview.next_steps.step import Step
 from governance.plan.actions import years
-from governance.privacy.redaction.actions import withhold
 from governance.rules.types import Resolution
 from governance.scrutiny.actions import recommendations
 from governance.scrutiny.call_in import actions as call_in_actions

@@ -12,13 +12,13 @@ from openpyxl import load_workbook
 from governance.coproduction import actions as coproduction
 from governance.coproduction.public import get_responses
 from governance.core.ledger import chain
+from governance.core.redaction.actions import withhold
 from governance.decisions.selectors import CONFIRM_WITHIN
 from governance.meetings.actions import action_items, private_session
 from governance.models import Access, LegalKind, Post, Submission, Withholding
 from governance.overview.tracker.late import Kind, list_late_items
 from governance.overview.tracker.overview import build_overview
 from governance.plan.actions import content, progress
-from governance.privacy.redaction.actions import withhold
 from governance.rules.types import NewCondition
 from governance.scrutiny.actions import recommendations
 from governance.states import EditionState, Outcome

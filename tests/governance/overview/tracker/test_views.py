@@ -13,10 +13,10 @@ from cms.launch.demo.dates import as_of
 from governance.approvals.actions import default_route, submit
 from governance.approvals.workshops import actions as workshop_actions
 from governance.bodies.actions import registers
+from governance.core.redaction.actions import withhold
 from governance.documents.actions import editions, reviews
 from governance.meetings.actions import agenda, schedule
 from governance.models import Access, Body, Post, Withholding
-from governance.privacy.redaction.actions import withhold
 from governance.rules.types import Privacy
 from governance.states import Outcome
 from governance.ui import site

@@ -11,9 +11,11 @@ from governance.approvals import exports as cover_report
 from governance.approvals.actions import adopt
 from governance.audit import integrity
 from governance.core.ledger import chain
+from governance.core.redaction.actions import withhold
 from governance.exceptions import ActionError
 from governance.indicators.actions import save_indicator
 from governance.models import BoardReport, Measure, Outturn, Post, SubmittedUpdate
+from governance.models.hiding.reader import as_the_public
 from governance.overview.next_steps.plans import find_step
 from governance.plan import selectors
 from governance.plan.actions import amendments, content, progress
@@ -24,8 +26,6 @@ from governance.plan.outturn.selectors import draft_outturn
 from governance.plan.rounds.actions.review import publish_updates
 from governance.plan.rounds.actions.rounds import close_round
 from governance.plan.rounds.selectors import get_open_round, list_owned
-from governance.privacy.hiding.reader import as_the_public
-from governance.privacy.redaction.actions import withhold
 from governance.reports import briefing_note, highlight, inspection_pack
 from signpost.exports.letterhead import Letterhead
 from signpost.exports.outline import as_text

@@ -6,11 +6,11 @@ from django.contrib.auth.models import Group
 from django.utils import timezone
 
 from governance.bodies.actions import appointments
+from governance.core.redaction import report_files
 from governance.meetings.actions import agenda, schedule
 from governance.models import BoardReport, Paper, Post
 from governance.plan.risks.actions import add_risk, edit_risk
 from governance.plan.rounds.actions import rounds
-from governance.privacy.redaction import report_files
 from governance.reports import actions, annex, highlight, risks
 from signpost.exports.outline import as_text
 from tests.governance.plan.risks.support import DESCRIPTION, open_round

@@ -7,12 +7,12 @@ from django.utils import timezone
 
 from cms.launch.demo.dates import as_of
 from cms.weekly_email.actions import send_weekly_emails
+from governance.core.redaction.actions import withhold
 from governance.exceptions import ActionError
 from governance.models import SubmittedUpdate
 from governance.plan.actions import progress, revisions
 from governance.plan.rounds import selectors
 from governance.plan.rounds.actions import review, rounds, updates
-from governance.privacy.redaction.actions import withhold
 from tests.errors import raises_code
 from tests.governance.support import approval_rounds
 

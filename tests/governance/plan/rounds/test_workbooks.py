@@ -4,11 +4,11 @@ from io import BytesIO
 from django.urls import reverse
 from openpyxl import load_workbook
 
+from governance.core.redaction.actions import withhold
 from governance.models import Post
 from governance.plan.actions import amendments, progress
 from governance.plan.rounds import selectors
 from governance.plan.rounds.actions import rounds, updates
-from governance.privacy.redaction.actions import withhold
 from tests.factories import governance as making
 from tests.governance.support import officers
 

@@ -9,11 +9,11 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.bodies.actions import memberships
+from governance.core.redaction import actions as redaction_actions
 from governance.meetings.minutes.actions import minutes as minutes_actions
 from governance.models import Basis, Decision, ErasureRequest, LegalHold, Person, Post, Seat, Withholding
 from governance.privacy.actions import dispose, erase
 from governance.privacy.admin import views as data_protection
-from governance.privacy.redaction import actions as redaction_actions
 from governance.states import Outcome
 from tests import accounts
 from tests.factories import governance as making

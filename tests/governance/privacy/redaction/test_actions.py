@@ -8,13 +8,13 @@ from django.utils import timezone
 from governance.audit import integrity
 from governance.core.files import actions as file_actions
 from governance.core.ledger import chain, visibility
+from governance.core.redaction import actions as redaction_actions
+from governance.core.redaction import references
 from governance.exceptions import ActionError
 from governance.meetings.actions import action_items, papers, schedule, status, unfinished_business, work_programme
 from governance.meetings.minutes.actions import minutes as minutes_actions
 from governance.models import LedgerEntry, MeetingAction, Membership, Minutes, Paper, Post, Seat, Withholding, WorkItem
-from governance.privacy.hiding.reader import as_the_public
-from governance.privacy.redaction import actions as redaction_actions
-from governance.privacy.redaction import references
+from governance.models.hiding.reader import as_the_public
 from governance.privacy.redaction.admin.forms import LiftForm
 from governance.states import Outcome
 from tests.answers import download_status

@@ -16,16 +16,16 @@ from cms.models import SiteSettings, StrategyPage
 from governance.audit import integrity
 from governance.core.files import storage
 from governance.core.files.actions import store_file
+from governance.core.redaction import actions as redaction_actions
+from governance.core.redaction import report_files
 from governance.documents.actions import editions, snapshots
 from governance.exceptions import ActionError
 from governance.indicators.actions import save_indicator
 from governance.meetings.actions import agenda, papers, schedule
 from governance.models import BoardReport, Decision, Indicator, Paper, Pin, PinnedFile, PlanAction, Post
+from governance.models.hiding.indicators import PRIVATE_NOTICE
 from governance.plan.actions import content, progress, years
 from governance.privacy.actions import dispose, erase
-from governance.privacy.hiding.indicators import PRIVATE_NOTICE
-from governance.privacy.redaction import actions as redaction_actions
-from governance.privacy.redaction import report_files
 from governance.reports import actions as report_actions
 from governance.reports import briefing_note, formats, inspection_pack
 from signpost.database.erasure import ERASED

@@ -12,6 +12,7 @@ from governance import verify
 from governance.audit import integrity
 from governance.core.files import actions as file_actions
 from governance.core.ledger import chain
+from governance.core.redaction import actions as redaction_actions
 from governance.models import (
     AgendaItem,
     Appointment,
@@ -24,10 +25,9 @@ from governance.models import (
     Withholding,
 )
 from governance.models.base import UngovernedWriteError
-from governance.privacy.hiding.columns import PUBLIC_TEXT_COLUMNS
-from governance.privacy.hiding.matching import matchers_for
-from governance.privacy.hiding.reader import as_the_public
-from governance.privacy.redaction import actions as redaction_actions
+from governance.models.hiding.columns import PUBLIC_TEXT_COLUMNS
+from governance.models.hiding.matching import matchers_for
+from governance.models.hiding.reader import as_the_public
 from signpost.dates import format_date
 from tests import answers
 from tests.answers import download_status

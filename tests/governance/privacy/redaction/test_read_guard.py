@@ -5,10 +5,10 @@ from django.contrib.auth import get_user_model
 from django.db.models import Count, Exists, F, Max, OuterRef, Q, Subquery, Value
 from django.db.models.functions import Length, Upper
 
+from governance.core.redaction.permissions import OfficerRedactor
+from governance.core.redaction.read_guard import UnredactedReadError
 from governance.models import AgendaItem, Body, Decision, LedgerEntry, Meeting, Paper, Person
-from governance.privacy.hiding.reader import as_officer, as_the_public, unredacted
-from governance.privacy.redaction.permissions import OfficerRedactor
-from governance.privacy.redaction.read_guard import UnredactedReadError
+from governance.models.hiding.reader import as_officer, as_the_public, unredacted
 from tests.factories import governance as making
 
 pytestmark = pytest.mark.django_db

@@ -7,6 +7,7 @@ from django.utils import timezone
 
 from governance.audit import integrity
 from governance.core.ledger import chain, visibility
+from governance.core.redaction import actions as redaction_actions
 from governance.decisions.actions import amend, delegated
 from governance.meetings.actions import papers, private_session, schedule, status, work_programme
 from governance.models import (
@@ -21,7 +22,6 @@ from governance.models import (
     WorkItem,
 )
 from governance.privacy.actions import erase
-from governance.privacy.redaction import actions as redaction_actions
 from governance.rules.types import Privacy
 from governance.states import Outcome
 from tests.factories import governance as making

@@ -3,8 +3,8 @@
 import pytest
 
 from governance.core.files.actions import store_file
-from governance.privacy.hiding.matching import matchers_for
-from governance.privacy.redaction.report_files import find_reports_containing
+from governance.core.redaction.report_files import find_reports_containing
+from governance.models.hiding.matching import matchers_for
 from governance.reports import formats
 from signpost.exports.letterhead import get_letterhead
 from signpost.exports.outline import Outline, Table

@@ -5,9 +5,9 @@ from django.urls import reverse
 
 from governance.audit import integrity
 from governance.core.ledger import chain
+from governance.core.redaction import actions as redaction_actions
 from governance.models import AgendaItem, Post, Withholding
-from governance.privacy.hiding.reader import redacted
-from governance.privacy.redaction import actions as redaction_actions
+from governance.models.hiding.reader import redacted
 from governance.privacy.redaction.short_words import find_mentions
 from tests.factories import governance as making
 from tests.governance.privacy.support import erase_row, withhold

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from governance.privacy.hiding.matching import TextMatcher, matchers_for, normalize_text
+from governance.models.hiding.matching import TextMatcher, matchers_for, normalize_text
 from signpost.database.erasure import ERASED
 
 SPACES = re.compile(r"\s+")

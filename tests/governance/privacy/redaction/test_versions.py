@@ -13,6 +13,7 @@ from governance.approvals.text_corrections import actions as text_actions
 from governance.audit import integrity
 from governance.core.files import actions as file_actions
 from governance.core.ledger import visibility
+from governance.core.redaction import actions as redaction_actions
 from governance.decisions.actions import correct, meeting_dates, publish
 from governance.documents import approval_status
 from governance.exceptions import ActionError
@@ -22,7 +23,6 @@ from governance.models import ErasureRequest, LedgerEntry, Post, Withholding
 from governance.plan.actions import amendments, content, revisions
 from governance.privacy.actions import dispose, erase
 from governance.privacy.erasure import scope as erasure_scope
-from governance.privacy.redaction import actions as redaction_actions
 from governance.privacy.subject_access import search_by_name
 from governance.scrutiny.actions import corrections
 from governance.scrutiny.call_in import actions as call_in_actions

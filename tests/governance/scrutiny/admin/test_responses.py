@@ -14,11 +14,11 @@ from cms.weekly_email.actions import send_weekly_emails
 from governance.audit import integrity
 from governance.bodies.actions import appointments, memberships, registers, terms
 from governance.core.ledger import visibility
+from governance.core.redaction import actions as redaction_actions
 from governance.exceptions import ActionError
 from governance.meetings.actions import external, private_session
 from governance.models import Access, Body, ErasureRequest, KeptFile, LegalKind, Post, Seat, Withholding
 from governance.privacy.erasure import plan as erasure_plan
-from governance.privacy.redaction import actions as redaction_actions
 from governance.rules import notice_periods
 from governance.scrutiny.actions import corrections, recommendations
 from governance.scrutiny.admin.forms import ResponseForm

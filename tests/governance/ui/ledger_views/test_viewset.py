@@ -10,8 +10,8 @@ from openpyxl import load_workbook
 from governance.approvals.actions import default_route
 from governance.approvals.workshops import actions as workshop_actions
 from governance.coproduction import actions
+from governance.core.redaction.actions import withhold
 from governance.models import LedgerEntry, Post, StakeholderGroup, Withholding
-from governance.privacy.redaction.actions import withhold
 from tests import accounts
 from tests.factories import governance as making
 from tests.governance.support import approval_rounds, officers

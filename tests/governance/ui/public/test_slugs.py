@@ -8,10 +8,10 @@ from wagtail.models import Page, Site
 from governance.approvals.actions import submit
 from governance.audit import integrity
 from governance.core.ledger import chain
+from governance.core.redaction import actions as redaction_actions
+from governance.core.redaction.permissions import OfficerRedactor
 from governance.models import Document, Edition, Membership, Seat, Withholding
-from governance.privacy.hiding.reader import as_officer
-from governance.privacy.redaction import actions as redaction_actions
-from governance.privacy.redaction.permissions import OfficerRedactor
+from governance.models.hiding.reader import as_officer
 from tests.factories import governance as making
 from tests.factories.governance import BY
 from tests.governance.privacy.support import erase_row, withhold

@@ -3,8 +3,8 @@
 import pytest
 from django.urls import reverse
 
-from governance.approvals import selectors
 from governance.bodies.actions import registers
+from governance.documents import routes
 from governance.rules import approval_routes
 from tests.governance.approvals.support import HELD_ON, WORKSHOP_DETAILS
 from tests.governance.support import officers
@@ -44,7 +44,7 @@ def test_the_lead_officer_completes_it_in_the_admin(lead, draft, default):
     assert f'<option value="{default.pk}" selected>' in page
 
     assert lead.post(cancel, {"reason": "Wrong draft."}).status_code == 302
-    assert selectors.workshop_for(draft) is None
+    assert routes.workshop_for(draft) is None
 
 
 @pytest.mark.slow

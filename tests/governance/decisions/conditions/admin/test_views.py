@@ -9,6 +9,7 @@ from django.utils import timezone
 from docx import Document as WordDocument
 
 from governance.audit import integrity
+from governance.core.redaction.actions import withhold
 from governance.decisions.actions import amend, confirm, correct
 from governance.decisions.admin.decision_forms import ConditionForm
 from governance.decisions.conditions import text_changes
@@ -18,7 +19,6 @@ from governance.decisions.confirmation_summary import build_summary
 from governance.documents import draft_diff
 from governance.models import Condition, Decision, Post
 from governance.plan.actions import content
-from governance.privacy.redaction.actions import withhold
 from governance.states import ConditionState, Outcome
 from signpost.dates import format_date
 from tests.factories import governance as making

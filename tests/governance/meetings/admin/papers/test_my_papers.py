@@ -6,9 +6,9 @@ from django.utils import timezone
 
 from governance.bodies.actions import appointments
 from governance.core.ledger import chain
+from governance.core.redaction import actions as redaction_actions
 from governance.meetings.actions import action_items, private_session
 from governance.models import Access, LegalKind, MeetingAction, Post, Withholding
-from governance.privacy.redaction import actions as redaction_actions
 from governance.scrutiny.actions import recommendations
 from tests.factories import governance as making
 from tests.governance.support import officers

@@ -15,15 +15,15 @@ from governance.audit import timeline
 from governance.core.files import storage
 from governance.core.files.actions import store_file
 from governance.core.ledger import chain, visibility
+from governance.core.redaction.actions import withhold
 from governance.exceptions import ActionError
 from governance.meetings.actions import agenda, external, papers, private_session, schedule, status, takedowns
 from governance.meetings.draft_papers import actions
 from governance.meetings.packs.content import load_content
 from governance.meetings.volumes import MAIN
 from governance.models import Access, Appendix, ErasureRequest, Paper, Post, Submission
+from governance.models.hiding.reader import as_the_public
 from governance.privacy.actions import erase
-from governance.privacy.hiding.reader import as_the_public
-from governance.privacy.redaction.actions import withhold
 from governance.rules.types import Privacy
 from tests.errors import raises_code
 from tests.factories import governance as making

@@ -9,12 +9,12 @@ from django.http import QueryDict
 from django.urls import reverse
 from openpyxl import load_workbook
 
+from governance.core.redaction.actions import withhold
 from governance.models import Post, Seat
 from governance.plan import selectors
 from governance.plan.actions import amendments, progress
 from governance.plan.admin.table.filters import FilterForm, sort_rows
 from governance.plan.admin.table.rows import load_rows
-from governance.privacy.redaction.actions import withhold
 from tests.factories import governance as making
 from tests.governance.plan.rounds.conftest import module_data, send
 from tests.governance.support import large_plans, officers

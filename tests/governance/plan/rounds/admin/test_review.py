@@ -6,6 +6,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.audit import integrity
+from governance.core.redaction.actions import withhold
 from governance.documents import draft_diff
 from governance.models import ProgressUpdate, SubmittedUpdate
 from governance.plan import selectors as plans
@@ -13,7 +14,6 @@ from governance.plan.actions import amendments, progress
 from governance.plan.rounds.actions import review, rounds, updates
 from governance.privacy import subject_access
 from governance.privacy.actions import erase
-from governance.privacy.redaction.actions import withhold
 from tests.governance.support import officers
 
 

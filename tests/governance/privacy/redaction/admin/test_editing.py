@@ -5,10 +5,10 @@ from django.urls import reverse
 
 from governance.core.ledger import chain
 from governance.core.ledger.serializers import subject_of
+from governance.core.redaction.permissions import OfficerRedactor
 from governance.exceptions import ActionError
 from governance.models import BoardReport, Indicator, InspectionCriterion, NationalDocument, Person, Priority
-from governance.privacy.hiding.reader import as_officer
-from governance.privacy.redaction.permissions import OfficerRedactor
+from governance.models.hiding.reader import as_officer
 from tests import accounts
 from tests.errors import raises_code
 from tests.factories import governance as making

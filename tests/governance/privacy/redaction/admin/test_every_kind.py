@@ -9,10 +9,10 @@ from governance.core.ledger import chain
 from governance.core.ledger.registry import get_model
 from governance.core.ledger.serializers import subject_of
 from governance.models import Appendix, Edition, Erasure, ErasureRequest, FeedbackTheme, LegalHold, Person, Withholding
+from governance.models.hiding.columns import SLUG_COLUMN
+from governance.models.hiding.kinds import KINDS
+from governance.models.hiding.reader import redacted
 from governance.privacy.erasure import blockers as erasure_blockers
-from governance.privacy.hiding.columns import SLUG_COLUMN
-from governance.privacy.hiding.kinds import KINDS
-from governance.privacy.hiding.reader import redacted
 from governance.states import EditionState
 from search.indexing import outbox
 from signpost.database.erasure import ERASED

@@ -17,6 +17,9 @@ from governance.bodies.actions import appointments, memberships, registers
 from governance.core.files import actions as file_actions
 from governance.core.ledger import chain, visibility
 from governance.core.ledger.serializers import subject_of
+from governance.core.redaction import actions as redaction_actions
+from governance.core.redaction import permissions as redaction_permissions
+from governance.core.redaction.permissions import OfficerRedactor
 from governance.decisions.actions import amend, confirm
 from governance.meetings.actions import (
     action_items,
@@ -40,10 +43,7 @@ from governance.models import (
     Withholding,
 )
 from governance.models.base import UngovernedWriteError
-from governance.privacy.hiding.reader import as_officer
-from governance.privacy.redaction import actions as redaction_actions
-from governance.privacy.redaction import permissions as redaction_permissions
-from governance.privacy.redaction.permissions import OfficerRedactor
+from governance.models.hiding.reader import as_officer
 from governance.states import Outcome
 from governance.ui.record_urls import get_item_url
 from tests import accounts, answers

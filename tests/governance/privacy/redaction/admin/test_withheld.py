@@ -5,6 +5,8 @@ from django.urls import reverse
 from wagtail.models import Page
 
 from cms.models import StrategiesPage
+from governance.core.redaction import actions as redaction_actions
+from governance.core.redaction.permissions import OfficerRedactor
 from governance.meetings.minutes.actions import minutes as minutes_actions
 from governance.models import (
     AgendaItem,
@@ -14,9 +16,7 @@ from governance.models import (
     Seat,
     Withholding,
 )
-from governance.privacy.hiding.reader import as_officer
-from governance.privacy.redaction import actions as redaction_actions
-from governance.privacy.redaction.permissions import OfficerRedactor
+from governance.models.hiding.reader import as_officer
 from governance.ui.record_urls import get_item_url
 from tests import accounts, answers
 from tests.factories import governance as making

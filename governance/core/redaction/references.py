@@ -4,8 +4,8 @@ from django.apps import apps
 from django.db import models
 
 from governance.exceptions import ActionError
-from governance.privacy.hiding.columns import PUBLIC_TEXT_COLUMNS
-from governance.privacy.hiding.kinds import KINDS
+from governance.models.hiding.columns import PUBLIC_TEXT_COLUMNS
+from governance.models.hiding.kinds import KINDS
 from signpost.errors import ErrorDetail
 
 # Labels for columns whose names are technical.

@@ -14,8 +14,8 @@ from typing import Any
 from django.apps import apps
 from django.db.models import Q
 
-from governance.privacy.hiding.context import unredacted
-from governance.privacy.hiding.small_counts import SMALLEST_PUBLIC_COUNT
+from governance.models.hiding.context import unredacted
+from governance.models.hiding.small_counts import SMALLEST_PUBLIC_COUNT
 
 PRIVATE_NOTICE = "This measure is not public."
 _SMALL_COUNT_NOTICE = "This chart is not public, because it has a number that is too small to publish."

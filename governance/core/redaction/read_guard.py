@@ -14,9 +14,9 @@ from django.db.models.functions import Length
 from django.db.models.sql import Query
 from django.db.models.sql.where import WhereNode
 
-from governance.privacy.hiding.context import get_redactor
-from governance.privacy.hiding.figures import HIDDEN_COLUMNS
-from governance.privacy.redaction.permissions import redactable_columns
+from governance.core.redaction.permissions import redactable_columns
+from governance.models.hiding.context import get_redactor
+from governance.models.hiding.figures import HIDDEN_COLUMNS
 
 # These test or measure a column without returning its text.
 _WITHOUT_TEXT = (Count, Exists, Length, Lookup, WhereNode)

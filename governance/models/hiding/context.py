@@ -7,7 +7,7 @@ from typing import Any
 
 # The redactor for the current public request.
 public_reader: ContextVar[Any] = ContextVar("governance_reader", default=None)
-# The redactor for the current admin user (see governance/privacy/redaction/permissions.py).
+# The redactor for the current admin user (see governance/core/redaction/permissions.py).
 officer_reader: ContextVar[Any] = ContextVar("governance_officer", default=None)
 # Which private indicators and forecasts the current request may read (see `figures`).
 figure_reader: ContextVar[Any] = ContextVar("governance_figures", default=None)

@@ -12,9 +12,9 @@ from pathlib import Path
 from governance.core.files import storage, validators
 from governance.core.ledger.serializers import subject_of
 from governance.models import KeptFile, PinnedFile
-from governance.privacy.hiding import reader
-from governance.privacy.hiding.matching import TextMatcher, normalize_text
-from governance.privacy.hiding.related_rows import REPORT_FILE_NAME, REPORTS, quote_of, repeat_scopes
+from governance.models.hiding import reader
+from governance.models.hiding.matching import TextMatcher, normalize_text
+from governance.models.hiding.related_rows import REPORT_FILE_NAME, REPORTS, quote_of, repeat_scopes
 
 # It interrupts a paragraph that runs over two pages.
 _PDF_FOOTER = re.compile(r"Page \d+ of \d+")

@@ -14,13 +14,13 @@ from typing import Any
 from django.db.models import Q
 from django.db.models.query import ModelIterable
 
-from governance.privacy.hiding.columns import PUBLIC_TEXT_COLUMNS, SLUG_COLUMN, WITHHELD
-from governance.privacy.hiding.context import get_redactor, officer_reader, public_reader, unredacted
-from governance.privacy.hiding.hidden import Hidden, withheld_from_all
-from governance.privacy.hiding.indicators import hide_indicators, hide_small_counts
-from governance.privacy.hiding.kinds import KINDS
-from governance.privacy.hiding.matching import has_letters
-from governance.privacy.hiding.related_rows import repeat_scopes
+from governance.models.hiding.columns import PUBLIC_TEXT_COLUMNS, SLUG_COLUMN, WITHHELD
+from governance.models.hiding.context import get_redactor, officer_reader, public_reader, unredacted
+from governance.models.hiding.hidden import Hidden, withheld_from_all
+from governance.models.hiding.indicators import hide_indicators, hide_small_counts
+from governance.models.hiding.kinds import KINDS
+from governance.models.hiding.matching import has_letters
+from governance.models.hiding.related_rows import repeat_scopes
 from signpost.blocks.raw_data import map_strings
 from signpost.database.erasure import ERASED
 

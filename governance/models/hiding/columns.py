@@ -2,7 +2,7 @@
 
 from django.db.models import CharField, Model, TextField
 
-from governance.privacy.hiding.kinds import KINDS
+from governance.models.hiding.kinds import KINDS
 
 PUBLIC_TEXT_COLUMNS = {name: kind.public for name, kind in KINDS.items() if kind.public}
 # A slug is derived from the title, so it is withheld and erased with it.

@@ -3,7 +3,7 @@
 from django.apps import apps
 from django.db.models import F, Q, QuerySet
 
-from governance.privacy.hiding.related_rows import by_kind
+from governance.models.hiding.related_rows import by_kind
 
 # The part of a paper that is withheld when its file is taken down.
 FILE_PART = "file"

@@ -10,11 +10,11 @@ from typing import Any
 from django.apps import apps
 from django.db.models import Q
 
-from governance.privacy.hiding.active import list_cached_redactions
-from governance.privacy.hiding.columns import PUBLIC_TEXT_COLUMNS
-from governance.privacy.hiding.context import unredacted
-from governance.privacy.hiding.related_rows import by_kind
-from governance.privacy.hiding.versions import find_versions
+from governance.models.hiding.active import list_cached_redactions
+from governance.models.hiding.columns import PUBLIC_TEXT_COLUMNS
+from governance.models.hiding.context import unredacted
+from governance.models.hiding.related_rows import by_kind
+from governance.models.hiding.versions import find_versions
 from signpost.database.erasure import ERASED
 
 

@@ -8,14 +8,14 @@ from typing import Any
 from django.apps import apps
 from django.db.models import Q, QuerySet
 
-from governance.privacy.hiding import cleaned_copies, indicators
-from governance.privacy.hiding.active import Redaction, list_cached_redactions, list_redactions
-from governance.privacy.hiding.columns import PUBLIC_TEXT_COLUMNS, SLUG_COLUMN
-from governance.privacy.hiding.context import unredacted
-from governance.privacy.hiding.kinds import KINDS, MEMBERSHIP_KIND
-from governance.privacy.hiding.matching import TextMatcher, has_letters, matchers_for, normalize_text
-from governance.privacy.hiding.paper_files import FILE_PART, with_file_names
-from governance.privacy.hiding.related_rows import (
+from governance.models.hiding import cleaned_copies, indicators
+from governance.models.hiding.active import Redaction, list_cached_redactions, list_redactions
+from governance.models.hiding.columns import PUBLIC_TEXT_COLUMNS, SLUG_COLUMN
+from governance.models.hiding.context import unredacted
+from governance.models.hiding.kinds import KINDS, MEMBERSHIP_KIND
+from governance.models.hiding.matching import TextMatcher, has_letters, matchers_for, normalize_text
+from governance.models.hiding.paper_files import FILE_PART, with_file_names
+from governance.models.hiding.related_rows import (
     REPORTS,
     by_kind,
     cached_related_subjects,
@@ -25,7 +25,7 @@ from governance.privacy.hiding.related_rows import (
     related_subjects,
     repeat_scopes,
 )
-from governance.privacy.hiding.versions import find_versions
+from governance.models.hiding.versions import find_versions
 from signpost.caching.lookups import cache_until_changed
 
 # Text about a document may be repeated in any of its editions. An edition's text is hidden only in that edition,

@@ -10,9 +10,9 @@ from urllib.parse import unquote
 
 from django.utils.text import slugify
 
-from governance.privacy.hiding import markup
-from governance.privacy.hiding.boilerplate import is_boilerplate
-from governance.privacy.hiding.stored_json import iter_strings
+from governance.models.hiding import markup
+from governance.models.hiding.boilerplate import is_boilerplate
+from governance.models.hiding.stored_json import iter_strings
 from signpost.database.erasure import ERASED
 from signpost.exports.rich_text import linkify
 

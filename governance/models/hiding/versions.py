@@ -12,8 +12,8 @@ from django.apps import apps
 from django.db.models import Case, F, When
 from django.db.models.functions import Coalesce
 
-from governance.privacy.hiding.context import unredacted
-from governance.privacy.hiding.related_rows import by_kind
+from governance.models.hiding.context import unredacted
+from governance.models.hiding.related_rows import by_kind
 
 # The IDs of each row's versions, by the row's ID.
 _Groups = dict[int, list[int]]

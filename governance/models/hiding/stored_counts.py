@@ -11,8 +11,8 @@ from typing import Any
 
 from django.apps import apps
 
-from governance.privacy.hiding.reader import stored_value, unredacted
-from governance.privacy.hiding.small_counts import is_small
+from governance.models.hiding.reader import stored_value, unredacted
+from governance.models.hiding.small_counts import is_small
 from signpost.caching.lookups import cache_until_changed
 
 GROUND = "It could reveal a number that is too small to publish"

@@ -26,6 +26,7 @@ from django.utils import timezone
 from governance.core.ledger import visibility
 from governance.core.ledger.serializers import subject_of
 from governance.core.permissions import covered_by_partnership, list_partnership_posts
+from governance.core.redaction import private_answers
 from governance.models import (
     Appointment,
     Body,
@@ -37,15 +38,14 @@ from governance.models import (
     Pin,
     Withholding,
 )
+from governance.models.hiding.columns import PUBLIC_TEXT_COLUMNS, SLUG_COLUMN
+from governance.models.hiding.figures import list_hidden_titles
+from governance.models.hiding.hidden import Hidden, withheld
+from governance.models.hiding.indicators import PRIVATE_NOTICE, hide_indicators
+from governance.models.hiding.kinds import KINDS, MEMBERSHIP_KIND
+from governance.models.hiding.reader import Redactor, current_officer, neutral_slug, set_redacted, unredacted
+from governance.models.hiding.related_rows import by_kind
 from governance.models.submissions import Access
-from governance.privacy.hiding.columns import PUBLIC_TEXT_COLUMNS, SLUG_COLUMN
-from governance.privacy.hiding.figures import list_hidden_titles
-from governance.privacy.hiding.hidden import Hidden, withheld
-from governance.privacy.hiding.indicators import PRIVATE_NOTICE, hide_indicators
-from governance.privacy.hiding.kinds import KINDS, MEMBERSHIP_KIND
-from governance.privacy.hiding.reader import Redactor, current_officer, neutral_slug, set_redacted, unredacted
-from governance.privacy.hiding.related_rows import by_kind
-from governance.privacy.redaction import private_answers
 from signpost.caching.lookups import cache_until_changed
 
 READ_ALL = "governance.read_private_record"

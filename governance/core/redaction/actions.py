@@ -11,6 +11,7 @@ from django.utils import timezone
 from governance.core.ledger import chain
 from governance.core.ledger.serializers import subject_of
 from governance.core.permissions import holds
+from governance.core.redaction.references import row_of
 from governance.exceptions import raise_if_errors
 from governance.models import (
     AgendaItem,
@@ -26,13 +27,12 @@ from governance.models import (
     TextCorrection,
     Withholding,
 )
-from governance.privacy.hiding.columns import PUBLIC_TEXT_COLUMNS
-from governance.privacy.hiding.hidden import withheld_parts
-from governance.privacy.hiding.kinds import KINDS
-from governance.privacy.hiding.reader import unredacted
-from governance.privacy.hiding.related_rows import by_kind, dependent_decisions, related_subjects
-from governance.privacy.hiding.versions import versions_of
-from governance.privacy.redaction.references import row_of
+from governance.models.hiding.columns import PUBLIC_TEXT_COLUMNS
+from governance.models.hiding.hidden import withheld_parts
+from governance.models.hiding.kinds import KINDS
+from governance.models.hiding.reader import unredacted
+from governance.models.hiding.related_rows import by_kind, dependent_decisions, related_subjects
+from governance.models.hiding.versions import versions_of
 from governance.signals import record_changed
 from governance.states import GRANTING
 from signpost.errors import ErrorDetail

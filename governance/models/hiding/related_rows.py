@@ -12,7 +12,7 @@ from typing import Any
 from django.apps import apps
 from django.db.models import Q
 
-from governance.privacy.hiding.kinds import KINDS
+from governance.models.hiding.kinds import KINDS
 from signpost.caching.lookups import cache_until_changed
 
 _CONTAINERS = {name: kind.containers for name, kind in KINDS.items() if kind.containers}

@@ -14,10 +14,10 @@ from django.core.exceptions import FullResultSet
 from django.db.models import BooleanField, Func, Q
 from django.db.models.lookups import In
 
-from governance.privacy.hiding.columns import SLUG_COLUMN
-from governance.privacy.hiding.context import figure_reader, unredacted
-from governance.privacy.hiding.indicators import private_titles, titles_of
-from governance.privacy.hiding.reader import neutral_slug, set_redacted
+from governance.models.hiding.columns import SLUG_COLUMN
+from governance.models.hiding.context import figure_reader, unredacted
+from governance.models.hiding.indicators import private_titles, titles_of
+from governance.models.hiding.reader import neutral_slug, set_redacted
 from signpost.caching.lookups import cache_until_changed
 
 PRIVATE_TITLE = "Private indicator"

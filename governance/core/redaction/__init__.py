@@ -1,0 +1,1 @@
+"""Withhold published text, and decide who may read exempt or withheld text."""
