@@ -1,6 +1,7 @@
 """What a card says. templates/components/card.html shows it."""
 
 from collections.abc import Sequence
+from datetime import datetime
 from typing import NamedTuple
 
 from django.contrib.staticfiles.storage import staticfiles_storage
@@ -8,7 +9,9 @@ from django.contrib.staticfiles.storage import staticfiles_storage
 from localoffer.listings.pictures import NO_PICTURE, Picture
 from localoffer.listings.presenters.badges import Badge
 from localoffer.models import Booking
+from signpost.dates import format_time, format_weekday_day_month
 
+PUBLIC_HOLIDAY = "(public holiday: call to check)"
 _MAX_TAGS = 3
 _WARNING_COLOURS = frozenset({"red", "orange", "yellow"})
 
@@ -85,6 +88,12 @@ def set_badges(card: ListingCard, badges: Sequence[Badge], tags: Sequence[Tag] =
         badges=tuple(badge for badge in badges if badge in kept),
         tags=tuple(tag for tag in all_tags if tag in kept),
     )
+
+
+def name_date(title: str, starts: datetime, *, with_time: bool = True) -> str:
+    """Return the `list_name` of a session, or of a day at a place."""
+    name = f"{title} on {format_weekday_day_month(starts)}"
+    return f"{name} at {format_time(starts)}" if with_time else name
 
 
 def drop_blanks(*texts: str | None) -> tuple[str, ...]:

@@ -1,21 +1,31 @@
-"""Build the card of a listing or a page, from the text that `build_card()` gives or that the search index stores."""
+"""Build the card of a listing or a page, from the fields that `build_card_text()` gives or the search index stores."""
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime, time
 from uuid import UUID
 
+from django.conf import settings
 from django.utils import timezone
 
-from localoffer.cards.card import ListingCard, Tag, build_attendance_tags, drop_blanks, set_badges
+from localoffer.cards.card import (
+    PUBLIC_HOLIDAY,
+    ListingCard,
+    Tag,
+    build_attendance_tags,
+    drop_blanks,
+    name_date,
+    set_badges,
+)
 from localoffer.cards.hours import CHECK_HOURS, describe_opening
-from localoffer.listings.cards import FLAGGED_WARNING, FULL, LAST_DAY, read_access
+from localoffer.cards.text import FULL, read_access
+from localoffer.listings.cards import FLAGGED_WARNING, LAST_DAY
 from localoffer.listings.facets import SESSION_KINDS
 from localoffer.listings.freshness import Freshness, load_rules
 from localoffer.listings.pictures import Picture
 from localoffer.listings.presenters.badges import Badge, build_access_badges, build_outing_badges
 from localoffer.listings.related import INFORMATION_KINDS
-from localoffer.models import Kind, Schedule, Service
+from localoffer.models import GuidePage, Kind, Schedule, Service
 from localoffer.models.services.choices import PLACE_TO_GO
 from localoffer.schedules.chosen_day import add_key_to_url
 from localoffer.schedules.school_calendar import school_calendar
@@ -25,6 +35,8 @@ from search.query import Hit
 from signpost import settable_clock
 from signpost.dates import format_time, format_weekday_day_month
 from signpost.phones.recogniser import to_dial_string
+
+_DETAILED_FIELDS = frozenset({"where", "contact", "not_on", "doubt", "diagnosis", "plan", "referral"})
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,7 +67,8 @@ class Subject:
         )
 
     @classmethod
-    def from_hit(cls, hit: Hit, type_name: str, freshness: Freshness = Freshness.FRESH) -> "Subject":
+    def from_hit(cls, hit: Hit, freshness: Freshness = Freshness.FRESH) -> "Subject":
+        type_name = _get_type_name(hit)
         fields = {"opening": hit.summary, "where": hit.place, **hit.card}
         if hit.kind in INFORMATION_KINDS:
             return cls(hit.card.get("list_id", ""), hit.title, hit.url, hit.kind, type_name, fields)
@@ -124,9 +137,10 @@ def present_listing(
         return card
     if subject.is_place:
         card = card._replace(lead=_describe_hours(subject, schedules, day))
-        return _save_for_day(card, day) if day else card
+        visit = SessionKey.for_visit(UUID(subject.id), day) if day else None
+        return _set_date(card, visit) if visit and visit.can_be_saved(settable_clock.today()) else card
     if session_key:
-        card = _save_session(card, session_key)
+        card = _set_date(card, session_key)
     # A start at midnight is no time to arrive: the activity is on all day.
     if subject.kind in SESSION_KINDS and next_start and timezone.localtime(next_start).time() != time.min:
         return _lead_with_next(card, timezone.localtime(next_start))
@@ -135,9 +149,35 @@ def present_listing(
     return card._replace(lead=subject.get("waiting"))
 
 
+def present_saved_listing(
+    subject: Subject, *, next_start: datetime | None = None, schedules: Sequence[Schedule] | None = None
+) -> ListingCard:
+    """Return the card on My list, without what the details below it give in full.
+
+    Leave out `schedules` for a copy that is read on another day, when "Open today" would be wrong.
+    """
+    fields = {name: text for name, text in subject.fields.items() if name not in _DETAILED_FIELDS}
+    card = present_listing(replace(subject, fields=fields), next_start=next_start, schedules=schedules)
+    return card._replace(lead="") if card.lead == subject.get("when") else card
+
+
+def present_guide(guide: GuidePage) -> ListingCard:
+    return ListingCard(
+        title=guide.title,
+        href=guide.address,
+        type_name=guide.get_kind_display(),
+        summary=guide.summary,
+        contact=f"Read it at {settings.SITE_URL}{guide.address}",
+        list_id=str(guide.list_id),
+        list_name=guide.title,
+        language=guide.locale.language_code,
+        direction="auto",
+    )
+
+
 def present_related(hit: Hit) -> ListingCard:
     """Return the card for a listing that another page suggests. Its own page has the rest."""
-    card = present_listing(Subject.from_hit(hit, _get_type_name(hit)))
+    card = present_listing(Subject.from_hit(hit))
     return card._replace(summary="", details=(), badges=(), contact="", note="", list_id="")
 
 
@@ -162,17 +202,9 @@ def _describe_hours(subject: Subject, schedules: Sequence[Schedule] | None, day:
     return dated or subject.get("written_hours") or CHECK_HOURS
 
 
-def _save_for_day(card: ListingCard, day: date) -> ListingCard:
-    """Make the My list button save the day with the place, here and on the place's own page."""
-    key = SessionKey.for_visit(UUID(card.list_id), day)
-    if not key.can_be_saved(settable_clock.today()):
-        return card
-    name = f"{card.title} on {format_weekday_day_month(day)}"
-    return card._replace(href=add_key_to_url(card.href, key), list_id=str(key), list_name=name)
-
-
-def _save_session(card: ListingCard, key: SessionKey) -> ListingCard:
-    name = f"{card.title} on {format_weekday_day_month(key.starts)} at {format_time(key.starts)}"
+def _set_date(card: ListingCard, key: SessionKey) -> ListingCard:
+    """Make the My list button save this session or visit, here and on the listing's own page."""
+    name = name_date(card.title, key.starts, with_time=not key.is_visit)
     return card._replace(href=add_key_to_url(card.href, key), list_id=str(key), list_name=name)
 
 
@@ -185,7 +217,7 @@ def _lead_with_contact(card: ListingCard) -> ListingCard:
 def _lead_with_next(card: ListingCard, starts: datetime) -> ListingCard:
     card = card._replace(lead=f"Next: {format_weekday_day_month(starts)}, {format_time(starts)}")
     if school_calendar().is_public_holiday(starts.date()):
-        return card._replace(lead_note="(public holiday: call to check)")
+        return card._replace(lead_note=PUBLIC_HOLIDAY)
     return card
 
 

@@ -8,7 +8,7 @@ from django.utils.text import capfirst
 
 from localoffer.cards.card import ListingCard, Tag, set_badges
 from localoffer.cards.listings import Subject, present_listing
-from localoffer.listings.cards import DISTANCE_UNKNOWN
+from localoffer.cards.text import DISTANCE_UNKNOWN
 from localoffer.places_to_go.filters import PlaceFilters, get_named_days
 from localoffer.places_to_go.selectors import Match
 from localoffer.search.filter_form import Chip, iter_chips

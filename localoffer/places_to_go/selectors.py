@@ -8,7 +8,8 @@ from typing import TypeVar
 from uuid import UUID
 
 from localoffer.cards.hours import has_closed
-from localoffer.listings.cards import build_card, build_venue_card, format_cost
+from localoffer.cards.text import build_card_text, build_venue_text
+from localoffer.listings.cards import format_cost
 from localoffer.listings.facets import VenueAccess, get_access_by_venue, get_cost_codes, get_schedules
 from localoffer.listings.loading import SUMMARY_FIELDS, load_text_maskers, load_with_content
 from localoffer.models import Flag, Kind, LocationType, Schedule, Service, ServiceAtLocation
@@ -267,7 +268,7 @@ def _get_access(batch: tuple[UUID, ...], today: date) -> dict[int | None, VenueA
 @cache_until_changed
 def _build_card(place: PlaceToGo, today: date) -> Mapping[str, str]:
     listing = place.listing
-    card = build_card(listing, on=today)
+    card = build_card_text(listing, on=today)
     if venue := place.venue:
-        return {**card, **build_venue_card(listing, [venue], on=today)}
+        return {**card, **build_venue_text(listing, [venue], on=today)}
     return card

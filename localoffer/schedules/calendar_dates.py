@@ -35,15 +35,20 @@ def iter_one_offs(schedule: Any) -> Iterator[dict[str, Any]]:
         }
 
 
-def split_dates(schedules: Iterable[Schedule]) -> list[Schedule]:
-    """Return stored schedules, with unsaved one-off copies in place of each that follows a calendar."""
+def split_dates(schedules: Iterable[Any]) -> list[Any]:
+    """Return stored schedules, or named rows of their columns, with one-off copies of each that follows a calendar."""
     split = []
     for schedule in schedules:
-        if not schedule.follows_calendar:
+        if schedule.calendar_read_on is None:
             split.append(schedule)
-        for values in iter_one_offs(schedule):
-            one_off = copy(schedule)
-            vars(one_off).update(values)
-            one_off.oruk_id = uuid5(schedule.oruk_id, f"{one_off.valid_from} {one_off.opens_at} {one_off.closes_at}")
-            split.append(one_off)
+        split += [_copy_with(schedule, values) for values in iter_one_offs(schedule)]
     return split
+
+
+def _copy_with(schedule: Any, values: dict[str, Any]) -> Any:
+    if not isinstance(schedule, Schedule):
+        return schedule._replace(**values)
+    one_off = copy(schedule)
+    vars(one_off).update(values)
+    one_off.oruk_id = uuid5(schedule.oruk_id, f"{one_off.valid_from} {one_off.opens_at} {one_off.closes_at}")
+    return one_off

@@ -13,7 +13,7 @@ from django.db.models import F, Q, QuerySet
 
 from localoffer.models import Frequency, Kind, Location, Schedule, Service, ServiceAtLocation
 from localoffer.models.services.availability import AVAILABILITY_COLUMNS, get_availability
-from localoffer.schedules.calendar_dates import is_out_of_date, iter_one_offs
+from localoffer.schedules.calendar_dates import is_out_of_date, split_dates
 from localoffer.schedules.details import DETAIL_FIELDS, SessionDetails, get_details, join_costs
 from localoffer.schedules.holiday_schemes import is_holiday_only
 from localoffer.schedules.occurrences import (
@@ -296,21 +296,12 @@ def _iter_schedules(services: QuerySet[Service]) -> Iterator[tuple[Any, Any, tup
     timed = Schedule.objects.filter(is_wanted, opens_at__isnull=False)
     timed = timed.order_by(F("service_id").asc(nulls_last=True), "pk")  # a listing's own come before its venues'
     schedules = timed.values_list("id", "service_id", "service_at_location_id", *TIMETABLE_FIELDS, named=True)
-    for schedule in _split_rows(schedules):
+    for schedule in split_dates(schedules):
         if schedule.service_at_location_id in places:
             place = places[schedule.service_at_location_id]
             yield schedule, listings[place.service_id], (locations[place.location_id],)
         else:
             yield schedule, listings[schedule.service_id], tuple(by_service[schedule.service_id])
-
-
-def _split_rows(rows: Iterable[Any]) -> Iterator[Any]:
-    """Do what `split_dates()` does, to rows."""
-    for row in rows:
-        if row.calendar_read_on is None:
-            yield row
-        for values in iter_one_offs(row):
-            yield row._replace(**values)
 
 
 @cache_until_changed

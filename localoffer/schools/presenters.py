@@ -5,7 +5,7 @@ from typing import Any
 
 from localoffer.cards.card import ListingCard
 from localoffer.cards.listings import Subject, present_listing
-from localoffer.listings.cards import DISTANCE_UNKNOWN
+from localoffer.cards.text import DISTANCE_UNKNOWN
 from localoffer.listings.presenters.schools import TYPE_DESCRIPTIONS
 from localoffer.models import Kind, SchoolType
 from localoffer.models.services.school import NEED_TERMS, PHASE_AGES

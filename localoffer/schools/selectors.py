@@ -8,7 +8,7 @@ from math import inf
 from operator import or_
 from uuid import UUID
 
-from localoffer.listings.cards import build_card
+from localoffer.cards.text import build_card_text
 from localoffer.listings.loading import load_with_parts
 from localoffer.listings.presenters.venue_names import describe_venue
 from localoffer.models import SchoolType, Service
@@ -132,7 +132,7 @@ def _build_result(service: Service, today: date) -> SchoolResult:
         needs=tuple(sorted(needs - {NO_DIAGNOSIS})),
         places=service.school.specialist_places,
         is_closed=service.is_closed,
-        card=build_card(service, on=today),
+        card=build_card_text(service, on=today),
         districts={
             point: describe_venue(venue, service.name) for venue in venues if (point := venue.get_distance_point())
         },

@@ -8,10 +8,11 @@ from uuid import UUID
 
 from wagtail.models import PageQuerySet
 
+from localoffer.cards.text import DISTANCE_UNKNOWN, build_access_caveats, build_card_text, build_venue_text
 from localoffer.lib.formatting import format_age_range
 from localoffer.lib.sendiass import is_sendiass
 from localoffer.listing_fields import FIELDS
-from localoffer.listings.cards import DISTANCE_UNKNOWN, build_access_caveats, build_card, build_venue_card, summarise
+from localoffer.listings.cards import summarise
 from localoffer.listings.facets import get_access_by_venue, get_facet_codes, get_schedules, get_time_codes
 from localoffer.listings.loading import load_in_batches
 from localoffer.listings.presenters.contacts import get_contact_methods
@@ -247,7 +248,7 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
         confirmed_on=service.checked_on,
         closed=service.is_closed,
         card={
-            **build_card(service, on=today),
+            **build_card_text(service, on=today),
             # Each of several venues has its own caveats.
             **({} if any(place.card for place in places) else build_access_caveats(service.places.all())),
             **({} if is_located or service.reaches_anywhere else {"far": DISTANCE_UNKNOWN}),
@@ -396,7 +397,7 @@ def _places(service: Service, today: date, calendar: SchoolCalendar) -> Iterator
         if several:
             timetable = get_schedules(service, places)
             starts = tuple(_sessions(service, timetable, today, calendar))
-            card = dict(build_venue_card(service, places, on=today))
+            card = dict(build_venue_text(service, places, on=today))
             if is_mixed:
                 card["venue"] = places[0].location.public_name or " in ".join(filter(None, ("one venue", label)))
             if point is None:

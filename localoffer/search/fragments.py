@@ -12,8 +12,8 @@ from jinja2.runtime import Context
 from markupsafe import Markup
 
 from localoffer.cards.card import ListingCard
-from localoffer.search.cards import Card, present_result
 from localoffer.search.filter_form import Facet
+from localoffer.search.results import Result, present_result
 from search.lib.request_cache import cache_per_request
 
 MAX_CACHED_CARDS = 2048
@@ -25,7 +25,7 @@ _COUNT = Markup("<!--count-->")
 
 
 @pass_context
-def render_card(context: Context, card: Card, today: date, level: int) -> Markup:
+def render_card(context: Context, card: Result, today: date, level: int) -> Markup:
     """Return a result's HTML, with a heading of this level.
 
     One that is on the visitor's list, or has badges for the facilities that they need, is never cached.

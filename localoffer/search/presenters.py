@@ -18,7 +18,6 @@ from localoffer.listings.related import INFORMATION_KINDS
 from localoffer.models import Kind, Reach
 from localoffer.schedules.descriptions import describe_missing_terms
 from localoffer.schedules.occurrences import SchoolCalendar
-from localoffer.search.cards import Card, add_session_keys, build_card, describe_unconfirmed, group_duplicates
 from localoffer.search.carried import Parameters, get_carried
 from localoffer.search.changes import WiderRadius, find_wider_radius, suggest_changes
 from localoffer.search.controls import build_facets, build_filter_chips, build_sort_links
@@ -32,8 +31,8 @@ from localoffer.search.filter_form import (
     get_understood_values,
 )
 from localoffer.search.query_string import QueryString, SearchLink, without_postcodes
-from localoffer.search.unconfirmed import Unconfirmed
-from search import registry
+from localoffer.search.results import Result, add_session_keys, build_result, group_duplicates
+from localoffer.search.unconfirmed import Unconfirmed, describe_unconfirmed
 from search.crisis.contact_choice import Contact
 from search.crisis.panel import Urgent
 from search.documents import SCHOOL
@@ -72,14 +71,14 @@ class Results:
     sorts: tuple[SearchLink, ...]
 
     # The lists of results, from the top of the page.
-    support: tuple[Card, ...]  # listed first under the urgent panel or the helpline
-    cards: tuple[Card, ...]
-    anywhere: tuple[Card, ...]  # online, by phone or at home, if the search has a location
-    unplaced: tuple[Card, ...]  # at a venue whose distance is unknown
-    to_check: tuple[Card, ...]  # those that may suit, but do not confirm a requested fact
-    near_misses: tuple[Card, ...]  # those below every result or best match; the others are in `cards`
+    support: tuple[Result, ...]  # listed first under the urgent panel or the helpline
+    cards: tuple[Result, ...]
+    anywhere: tuple[Result, ...]  # online, by phone or at home, if the search has a location
+    unplaced: tuple[Result, ...]  # at a venue whose distance is unknown
+    to_check: tuple[Result, ...]  # those that may suit, but do not confirm a requested fact
+    near_misses: tuple[Result, ...]  # those below every result or best match; the others are in `cards`
     guesses: tuple[Hit, ...]  # with nothing that fits: the closest pages, which may well be unrelated
-    decisions: tuple[Card, ...]  # the council's
+    decisions: tuple[Result, ...]  # the council's
 
     # Next steps.
     wider_radius: WiderRadius | None
@@ -162,7 +161,7 @@ class Results:
         return self.answer.is_clear_emergency
 
     @property
-    def folded_cards(self) -> tuple[Card, ...]:
+    def folded_cards(self) -> tuple[Result, ...]:
         return (*self.cards, *self.anywhere, *self.unplaced, *self.to_check, *self.near_misses)
 
     @property
@@ -220,11 +219,10 @@ def build_results(
     query_string = QueryString.of(asked)
     request = answer.request
     result = answer.result
-    terms = {facet: {term.code: term for term in registry.vocabulary(facet)} for facet in ("kind", "cost")}
     review_rules = load_rules()
 
-    def card_for(hit: Hit) -> Card:
-        return build_card(hit, asked, terms, review_rules, today)
+    def card_for(hit: Hit) -> Result:
+        return build_result(hit, asked, review_rules, today)
 
     is_guess = bool(request.cutoff and request.cutoff.is_guess) and not answer.unlisted
     guesses = tuple(hit for hit in result.hits if is_guess and hit.only_fills and hit.id not in answer.support_ids)
@@ -243,7 +241,7 @@ def build_results(
     unconfirmed_cards = []
     for candidate in unconfirmed:
         card = card_for(candidate.hit)
-        caveats = (*card.caveats, *describe_unconfirmed(candidate, terms))
+        caveats = (*card.caveats, *describe_unconfirmed(candidate))
         unconfirmed_cards.append(replace(card, caveats=caveats))
 
     carried = get_carried(asked)
@@ -279,7 +277,7 @@ def build_results(
     )
 
 
-def _needs_checking(card: Card, asked: SearchParameters) -> bool:
+def _needs_checking(card: Result, asked: SearchParameters) -> bool:
     """Return whether all that keeps a card from the results is a fact that is unknown or only partly true."""
     hit = card.hit
     if not hit.only_fills or hit.kind in INFORMATION_KINDS or card.lacks or lacks_words(hit, asked):
@@ -313,7 +311,7 @@ def _named_decisions(answer: SearchResponse) -> list[Hit]:
     return [hit for hit in answer.result.decisions if words <= set(analysis.tokens(hit.title))]
 
 
-def _count_leading_cards(cards: Sequence[Card], answer: SearchResponse, *, can_be_widened: bool) -> int:
+def _count_leading_cards(cards: Sequence[Result], answer: SearchResponse, *, can_be_widened: bool) -> int:
     """Count the cards that are offered as answers: those down to the last result.
 
     Without results, near misses that pass every filter are the answer, unless another day or distance has results.
@@ -327,7 +325,7 @@ def _count_leading_cards(cards: Sequence[Card], answer: SearchResponse, *, can_b
 
 
 def _count_text(
-    cards: Sequence[Card], answer: SearchResponse, *, leading: Sequence[Card], has_unconfirmed: bool
+    cards: Sequence[Result], answer: SearchResponse, *, leading: Sequence[Result], has_unconfirmed: bool
 ) -> str:
     """Return the text beside the heading, such as "12 results", or "best matches" if a number would mislead.
 
@@ -395,7 +393,7 @@ def _heading(asked: SearchParameters, answer: SearchResponse) -> str:
     return heading or "Everything in the Local Offer"
 
 
-def _lacks_distance(card: Card, answer: SearchResponse) -> bool:
+def _lacks_distance(card: Result, answer: SearchResponse) -> bool:
     """Return whether the search has a location but the card has no distance.
 
     Guides and near misses are exempt: they keep their rank wherever the family is.

@@ -6,8 +6,10 @@ from itertools import islice
 
 from localoffer.listings.related import INFORMATION_KINDS
 from localoffer.models import Reach
-from localoffer.search.filter_form import SHARED_FACETS
+from localoffer.search.filter_form import SHARED_FACETS, name_code
+from search import registry
 from search.backends import embedded_engine
+from search.documents import PARTLY_PREFIX
 from search.pipeline.run import SearchResponse, execute_search, iter_full_matches
 from search.pipeline.unknown_facts import find_contradicting
 from search.query import PAGE_SIZE, Hit, Preference, SearchRequest
@@ -64,3 +66,16 @@ def _keep_unconfirmed(hits: Collection[Hit], chosen: Collection[Preference]) -> 
         if unknown and hit.id not in ruled_out:
             unconfirmed.append(Unconfirmed(hit, unknown))
     return unconfirmed
+
+
+def describe_unconfirmed(unconfirmed: Unconfirmed) -> list[str]:
+    """Return caveats for an unknown cost and a facility that is partly there. An unknown facility has a badge."""
+    caveats = []
+    for chosen in unconfirmed.filters:
+        if chosen.filter == "cost":
+            names = {term.code: term.name for term in registry.vocabulary("cost")}
+            costs = " or ".join(names.get(code) or name_code(code) for code in chosen.codes)
+            caveats.append(f"Check with the provider: {costs}")
+        elif partly := unconfirmed.hit.card.get(PARTLY_PREFIX + chosen.codes[0]):
+            caveats.append(partly)
+    return caveats

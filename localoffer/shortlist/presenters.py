@@ -1,14 +1,18 @@
-"""Build the My list page: chosen sessions, saved listings and guides, and those no longer available."""
+"""Build the My list page: chosen sessions, saved listings and guides with their cards, and those no longer available."""
 
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass
-from datetime import date
+from dataclasses import dataclass, replace
+from datetime import date, datetime
 from uuid import UUID
 
-from localoffer.listings.cards import build_card
+from localoffer.cards.card import ListingCard
+from localoffer.cards.listings import Subject, present_guide, present_saved_listing
+from localoffer.cards.sessions import present_saved_session
+from localoffer.cards.text import build_card_text
 from localoffer.listings.facets import get_schedules
 from localoffer.listings.freshness import Freshness, Rules, load_rules
 from localoffer.listings.loading import load_in_batches
+from localoffer.listings.pictures import NO_PICTURE
 from localoffer.listings.presenters.confirmations import Confirmed, present_listing_confirmation
 from localoffer.listings.presenters.contacts import ContactMethod, get_contact_methods
 from localoffer.listings.presenters.directions import get_directions_url
@@ -18,10 +22,13 @@ from localoffer.listings.presenters.text import opening_sentences, paragraphs
 from localoffer.listings.presenters.wording import Wording, choose_wording, is_about_danger
 from localoffer.models import GuidePage, Location, LocationType, Schedule, Service, ServiceSlug
 from localoffer.privacy.masking import masked
+from localoffer.schedules.occurrences import get_horizon, occurrences
+from localoffer.schedules.school_calendar import school_calendar
 from localoffer.schedules.timetable import Cancellation, get_cancellations, get_timetable
 from localoffer.shortlist.cookie import MyList
 from localoffer.shortlist.guides import SavedGuide, load_guides
 from localoffer.shortlist.sessions import SavedSession, load_saved_sessions
+from signpost import settable_clock
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,6 +64,10 @@ class SavedListing:
     venues: tuple[SavedVenue, ...]
     application: tuple[str, ...]
     website: str
+
+    @property
+    def subject(self) -> Subject:
+        return Subject(self.id, self.name, self.href, self.kind, self.kind_name, self.facts, self.is_closed)
 
     @property
     def is_outing(self) -> bool:
@@ -114,7 +125,7 @@ def build_saved_listing(service: Service, review_rules: Rules, today: date) -> S
         is_about_danger=is_about_danger(service),
         is_closed=service.is_closed,
         notice=service.alert,
-        facts=build_card(service, on=today),
+        facts=build_card_text(service, on=today),
         wording=choose_wording(service),
         times=present_times(get_timetable(service), today),
         cancelled=get_cancellations(service, today),
@@ -152,3 +163,66 @@ def _get_former_slugs(ids: Collection[UUID]) -> dict[UUID, str | None]:
     deleted = ServiceSlug.objects.filter(service_id__in=ids).values_list("service_id", flat=True)
     slugs = dict.fromkeys(deleted, "") | dict(Service.objects.filter(pk__in=ids).values_list("pk", "slug"))
     return {key: slugs.get(key) for key in ids if key in slugs or GuidePage.get_pk_from_list_id(key)}
+
+
+@dataclass(frozen=True, slots=True)
+class Entry:
+    """A card, and the listing or guide that its details come from. A session's listing may have been withdrawn."""
+
+    card: ListingCard
+    listing: SavedListing | None = None
+    guide: SavedGuide | None = None
+    session: SavedSession | None = None
+    venues: tuple[SavedVenue, ...] = ()
+
+    @property
+    def is_about_danger(self) -> bool:
+        item = self.listing or self.guide
+        return item is not None and item.is_about_danger
+
+
+def build_entries(page: MyListPage, *, is_offline: bool = False) -> list[Entry]:
+    """Return the sessions in time order, then the listings and guides."""
+    entries = [_present_session(item, page.listings.get(item.key.service_id)) for item in page.sessions]
+    for item in page.saved:
+        if isinstance(item, SavedGuide):
+            entries.append(Entry(present_guide(item.guide), guide=item))
+        else:
+            entries.append(_present_listing(item, is_offline=is_offline))
+    if is_offline:
+        return [_without_connection(entry) for entry in entries if not entry.is_about_danger]
+    if page.is_copy:
+        return [replace(entry, card=entry.card._replace(list_id="")) for entry in entries]
+    return entries
+
+
+def _without_connection(entry: Entry) -> Entry:
+    return replace(entry, card=entry.card._replace(href="", picture=NO_PICTURE, list_id=""))
+
+
+def _present_listing(saved: SavedListing, *, is_offline: bool) -> Entry:
+    if is_offline:
+        card = present_saved_listing(saved.subject)
+    else:
+        card = present_saved_listing(saved.subject, next_start=_find_next_start(saved), schedules=saved.schedules)
+    return Entry(card, saved, venues=saved.venues)
+
+
+def _find_next_start(saved: SavedListing) -> datetime | None:
+    if not saved.wording.has_sessions:
+        return None
+    today = settable_clock.today()
+    days = get_horizon(saved.schedules, today)
+    sessions = occurrences(saved.schedules, on=today, calendar=school_calendar(), days=days)
+    return next((session.starts for session in sessions if session.starts >= settable_clock.now()), None)
+
+
+def _present_session(saved: SavedSession, listing: SavedListing | None) -> Entry:
+    session = saved.session
+    card = present_saved_session(session, saved.key, change=saved.change, listing=listing.subject if listing else None)
+    venues: tuple[SavedVenue, ...] = ()
+    if listing and not session.is_cancelled:
+        venues = tuple(venue for venue in listing.venues if venue.location_id in saved.location_ids)
+    if venues:
+        card = card._replace(where="")
+    return Entry(card, listing, session=saved, venues=venues)

@@ -12,12 +12,11 @@ from django.views.decorators.http import require_POST, require_safe
 from localoffer.listings.ical import CONTENT_TYPE, build_calendar
 from localoffer.models import Service
 from localoffer.search.carried import select_carried_here
-from localoffer.shortlist.cards import build_entries
 from localoffer.shortlist.cookie import MAX_AGE, MyList, read_current_list, set_cookie
 from localoffer.shortlist.cookie import my_list as list_of
 from localoffer.shortlist.guides import load_guides
 from localoffer.shortlist.one_offs import date_one_offs
-from localoffer.shortlist.presenters import build_my_list_page
+from localoffer.shortlist.presenters import build_entries, build_my_list_page
 from signpost import settable_clock
 from signpost.inputs.csrf import get_safe_referer, require_same_origin
 

@@ -5,9 +5,9 @@ from typing import Any
 
 import pytest
 
+from localoffer.cards.text import build_card_text
 from localoffer.imports.actions.run import import_services
 from localoffer.lib.formatting import format_age_range
-from localoffer.listings.cards import build_card
 from localoffer.listings.facets import get_facet_codes
 from localoffer.models import Service
 from localoffer.schedules.school_calendar import school_calendar
@@ -160,7 +160,7 @@ def test_costs(values: dict[str, Any], expected: set[str] | None) -> None:
 def test_card_cost_gives_the_period_and_funded_places(kind: str, prices: dict[int, str], expected: str) -> None:
     options = [{"amount": amount, "amount_description": per} for amount, per in prices.items()]
 
-    assert build_card(import_listing(send={"kind": kind}, cost_options=options), on=TODAY)["cost"] == expected
+    assert build_card_text(import_listing(send={"kind": kind}, cost_options=options), on=TODAY)["cost"] == expected
 
 
 def test_not_asked_gives_no_facet() -> None:
@@ -213,7 +213,7 @@ def test_card_text() -> None:
         },
     )
 
-    assert build_card(service, on=TODAY) == {
+    assert build_card_text(service, on=TODAY) == {
         "ages": "Ages 5 to 11",
         "cost": "£2.50 to £6",
         "diagnosis": "No diagnosis needed",
@@ -232,7 +232,7 @@ def test_card_text() -> None:
 def test_other_district_in_the_same_postcode_area_is_outside(postcode: str, said: str) -> None:
     service = import_listing(service_at_locations=at_a_place(addresses=[{"postal_code": postcode}]))
 
-    assert build_card(service, on=TODAY).get("outside", "") == said
+    assert build_card_text(service, on=TODAY).get("outside", "") == said
 
 
 def test_unknown_district_is_not_labelled_outside() -> None:
@@ -240,4 +240,4 @@ def test_unknown_district_is_not_labelled_outside() -> None:
         KnownPlace.objects.create(key=outcode.lower(), name=outcode, kind="outcode", latitude=52.4, longitude=-1.5)
     service = import_listing(service_at_locations=at_a_place(addresses=[{"postal_code": "CV56 9ZZ"}]))
 
-    assert "outside" not in build_card(service, on=TODAY)
+    assert "outside" not in build_card_text(service, on=TODAY)

@@ -8,9 +8,9 @@ from django.core.exceptions import ValidationError
 from django.core.management import call_command
 from django.urls import reverse
 
+from localoffer.cards.text import build_card_text
 from localoffer.exceptions import ActionError
 from localoffer.lib.values.waits import WAITING_LIST_TEXT, read_wait
-from localoffer.listings.cards import build_card
 from localoffer.models import GuideIndexPage, GuidePage, Organization, Service
 from localoffer.models.services.availability import get_wait_changes
 from localoffer.providers.actions.changes import apply_quick_update
@@ -50,7 +50,7 @@ def read_everywhere(client):
     return [
         read_table(client)[service.name],
         text(page(client, service.get_absolute_url()).find(id="get-in-touch")),
-        build_card(service, on=TODAY).get("waiting", ""),
+        build_card_text(service, on=TODAY).get("waiting", ""),
         get(client, f"/services/{service.pk}")["wait_time"],
     ]
 

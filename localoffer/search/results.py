@@ -1,7 +1,7 @@
-"""Build the card of each search result, which says how it matches the query, and group near-duplicates."""
+"""One search result: how it fits the query, its near-duplicates, and the date that its card should show."""
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
@@ -11,23 +11,18 @@ from django.utils import timezone
 
 from localoffer.cards.card import ListingCard
 from localoffer.cards.listings import Subject, present_listing
-from localoffer.listings.cards import read_access
+from localoffer.cards.text import read_access
 from localoffer.listings.facets import SESSION_KINDS
 from localoffer.listings.freshness import Freshness, Rules, freshness
 from localoffer.listings.sessions import DAYS_IN_WEEK
 from localoffer.models import Schedule, Service
-from localoffer.models.services.choices import PLACE_TO_GO
 from localoffer.schedules.calendar_dates import split_dates
 from localoffer.schedules.closures import with_requested_closures
 from localoffer.schedules.openings import find_openings
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.schedules.session_keys import SessionKey
 from localoffer.schedules.slots import Slot, load_slots
-from localoffer.search.filter_form import name_code
-from localoffer.search.unconfirmed import Unconfirmed
-from search import registry
 from search.backends.next_occurrence import OccurrenceFilter, occurrence_filter
-from search.documents import PARTLY_PREFIX
 from search.lib.formatting import miles
 from search.pipeline.explanations import list_caveats, unmatched_filters
 from search.pipeline.parameters import SearchParameters
@@ -35,15 +30,12 @@ from search.query import Hit
 from signpost import settable_clock
 from signpost.caching.lookups import cache_until_changed
 
-Terms = Mapping[str, Mapping[str, registry.Term]]
-
 
 @dataclass(frozen=True, slots=True)
-class Card:
+class Result:
     """A result: the hit, its freshness, and the parts of the query that it does and does not match."""
 
     hit: Hit
-    kind_name: str
     freshness: Freshness
     lacks: tuple[str, ...]  # the filters that it does not match, in words
     has_begun: bool  # on the requested day, so show its times instead of its next date
@@ -51,20 +43,19 @@ class Card:
     asked_access: tuple[str, ...]  # the codes that have a badge because the family asked for them
     asked_days: OccurrenceFilter | None  # set if the search names days, so that the card shows and saves one
     session_key: SessionKey | None = None  # of the session that it shows on those days
-    near_duplicates: tuple["Card", ...] = ()  # near-duplicates, grouped under this card
+    near_duplicates: tuple["Result", ...] = ()  # near-duplicates, grouped under this one
 
     @property
     def misses_a_filter(self) -> bool:
         return bool(self.lacks) or any(preference.is_access_need for preference in self.hit.lacks)
 
 
-def build_card(hit: Hit, asked: SearchParameters, terms: Terms, review_rules: Rules, today: date) -> Card:
+def build_result(hit: Hit, asked: SearchParameters, review_rules: Rules, today: date) -> Result:
     without_badge = tuple(preference for preference in hit.unknown if not preference.is_access_need)
     names_a_date = any(preference.dates for preference in asked.request.preferences)
     names_a_day = names_a_date or bool(asked.request.wanted_codes("day"))
-    return Card(
+    return Result(
         with_requested_closures(hit, asked.request),
-        PLACE_TO_GO if "is_place" in hit.card else _term_name(terms, "kind", hit.kind),
         freshness(hit.confirmed_on, today=today, rule=review_rules.of(hit.kind), is_flagged="doubt" in hit.card),
         lacks=unmatched_filters(hit, asked),
         has_begun=_has_begun(hit, today),
@@ -94,51 +85,33 @@ def _has_begun(hit: Hit, today: date) -> bool:
     return request_ends_today and timezone.localdate(hit.next) > today
 
 
-def describe_unconfirmed(unconfirmed: Unconfirmed, terms: Terms) -> list[str]:
-    """Return caveats for an unknown cost and a facility that is partly there. An unknown facility has a badge."""
-    caveats = []
-    for chosen in unconfirmed.filters:
-        if chosen.filter == "cost":
-            costs = " or ".join(_term_name(terms, "cost", code) for code in chosen.codes)
-            caveats.append(f"Check with the provider: {costs}")
-        elif partly := unconfirmed.hit.card.get(PARTLY_PREFIX + chosen.codes[0]):
-            caveats.append(partly)
-    return caveats
+def group_duplicates(results: Iterable[Result], is_preferred: Callable[[Result], bool]) -> tuple[Result, ...]:
+    """Group near-duplicates under their best preferred result, or else their best.
 
-
-def _term_name(terms: Terms, facet: str, code: str) -> str:
-    """Return a term's name, or a readable form of its code if it is unknown."""
-    term = terms[facet].get(code)
-    return term.name if term else name_code(code)
-
-
-def group_duplicates(cards: Iterable[Card], is_preferred: Callable[[Card], bool]) -> tuple[Card, ...]:
-    """Group near-duplicates under their best preferred card, or else their best card.
-
-    The preference matters because one source may have a venue that another lacks. All cards still count in the
+    The preference matters because one source may have a venue that another lacks. All still count in the
     total.
     """
-    groups: list[list[Card]] = []
-    group_by_key: dict[int, list[Card]] = {}
-    for card in cards:
-        group = next((group_by_key[key] for key in card.hit.alike if key in group_by_key), None)
+    groups: list[list[Result]] = []
+    group_by_key: dict[int, list[Result]] = {}
+    for result in results:
+        group = next((group_by_key[key] for key in result.hit.alike if key in group_by_key), None)
         if group is None:
             group = []
             groups.append(group)
-        group.append(card)
-        for key in card.hit.alike:
+        group.append(result)
+        for key in result.hit.alike:
             group_by_key.setdefault(key, group)
     return tuple(_merge_group(group, is_preferred) for group in groups)
 
 
-def _merge_group(group: Sequence[Card], is_preferred: Callable[[Card], bool]) -> Card:
+def _merge_group(group: Sequence[Result], is_preferred: Callable[[Result], bool]) -> Result:
     top = next(filter(is_preferred, group), group[0])
-    return replace(top, near_duplicates=tuple(card for card in group if card is not top))
+    return replace(top, near_duplicates=tuple(result for result in group if result is not top))
 
 
-def present_result(result: Card) -> ListingCard:
+def present_result(result: Result) -> ListingCard:
     hit = result.hit
-    subject = Subject.from_hit(hit, result.kind_name, result.freshness)
+    subject = Subject.from_hit(hit, result.freshness)
     return present_listing(
         subject,
         distance=miles(hit.distance_miles),
@@ -162,22 +135,22 @@ def _get_requested_day(hit: Hit, asked: OccurrenceFilter) -> date | None:
     return min(days, default=None)
 
 
-def add_session_keys(cards: Sequence[Card]) -> list[Card]:
+def add_session_keys(results: Sequence[Result]) -> list[Result]:
     """Let each activity's My list button save the session that its card shows, if the search names days."""
-    shown = {card.hit.id: card.hit.next for card in cards if card.hit.next and _shows_asked_session(card)}
+    shown = {result.hit.id: result.hit.next for result in results if result.hit.next and _shows_asked_session(result)}
     if not shown:
-        return list(cards)
+        return list(results)
     days = [timezone.localdate(start) for start in shown.values()]
     slots = defaultdict(list)
     for slot in load_slots(Service.objects.filter(pk__in=shown), min(days), max(days), school_calendar()):
         if slot.starts == shown[str(slot.service_id)] and not slot.is_cancelled:
             slots[str(slot.service_id)].append(slot)
-    return [replace(card, session_key=_choose_key(card.hit, slots[card.hit.id])) for card in cards]
+    return [replace(result, session_key=_choose_key(result.hit, slots[result.hit.id])) for result in results]
 
 
-def _shows_asked_session(card: Card) -> bool:
-    is_activity = card.hit.kind in SESSION_KINDS and "is_place" not in card.hit.card
-    return is_activity and card.asked_days is not None and not card.has_begun
+def _shows_asked_session(result: Result) -> bool:
+    is_activity = result.hit.kind in SESSION_KINDS and "is_place" not in result.hit.card
+    return is_activity and result.asked_days is not None and not result.has_begun
 
 
 def _choose_key(hit: Hit, slots: Sequence[Slot]) -> SessionKey | None:
