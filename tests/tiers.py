@@ -43,8 +43,8 @@ EVERYDAY = (
     "tests/cms/test_poster.py",
     # Governance.
     "tests/governance/approvals/admin/test_actions.py",
-    "tests/governance/documents/admin/page/test_task_list.py",
-    "tests/governance/documents/admin/test_editor_drafts.py",
+    "tests/governance/overview/editions/admin/test_task_list.py",
+    "tests/governance/overview/editions/admin/test_editor_drafts.py",
     "tests/governance/meetings/admin/test_next_steps.py",
     "tests/governance/meetings/admin/test_steps.py",
     "tests/governance/meetings/admin/test_views.py",

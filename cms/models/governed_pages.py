@@ -7,8 +7,8 @@ from django.db import models
 from django.utils.safestring import SafeString
 from wagtail.admin.panels import FieldPanel
 
+from governance.documents import judgements as sef_snapshot
 from governance.documents.pages import GovernedPage
-from governance.evidence import snapshot as sef_snapshot
 from governance.models import Document, Judgement, Pin
 from governance.models.hiding.reader import unredacted
 from governance.plan import snapshot

@@ -28,9 +28,9 @@ from cms.translations import selectors as translations
 from cms.translations.versions.presenters import build_version_label
 from governance.coproduction.consultations.public import open_consultations
 from governance.core.files import snapshot_html
-from governance.documents.public.layout import lay_out_draft
 from governance.models.delivery import action_statuses
 from governance.overview import public as governance_sections
+from governance.overview.editions.public.layout import lay_out_draft
 from governance.ui.public import glossary
 from localoffer.cards.listings import present_related
 from localoffer.feedback.selectors import get_latest_change

@@ -18,9 +18,9 @@ from cms.word.content import WordContent
 from cms.word.forms import ChoicesForm, UploadForm
 from cms.word.parts import KEPT
 from cms.word.revision import CurrentDraft, RawBlock, is_new_picture
-from governance.documents.admin.progress import get_draft_url
 from governance.documents.pages import GovernedPage
 from governance.models import Edition
+from governance.overview.editions.admin.progress import get_draft_url
 from governance.states import EditionState
 from signpost.blocks.stream import MIN_HEADINGS_FOR_CONTENTS
 from signpost.inputs.exceptions import UnreadableInputError

@@ -17,6 +17,7 @@ from governance.coproduction import exports as coproduction_exports
 from governance.coproduction import selectors as coproduction_selectors
 from governance.coproduction.tally import Tally, take_tally
 from governance.core.files import snapshot_html
+from governance.core.ledger import verification
 from governance.core.redaction import report_files
 from governance.decisions import follow_up
 from governance.documents import implications, text_diff
@@ -184,8 +185,8 @@ def _build(report: _Report, *, with_checkpoint: bool = True) -> Outline:
         *formatting.number_sections(sections),
     )
     if with_checkpoint:
-        parts = (*parts, formatting.fingerprint(report.pin))
-    marking = formatting.NOT_FOR_PUBLICATION if report.ground else ""
+        parts = (*parts, verification.fingerprint(report.pin))
+    marking = exempt_information.NOT_FOR_PUBLICATION if report.ground else ""
     return Outline("Cover report", report.title, parts, report.ground, marking=marking)
 
 

@@ -1,4 +1,4 @@
-"""Register approval routes, workshops and the screens that submit an edition."""
+"""Register approval routes, workshops and the screens for a submitted edition."""
 
 from django.urls import path
 
@@ -14,7 +14,6 @@ site.set_up_menu.add("Approval routes", "routes_admin:index", icon="arrow-right-
 site.add_buttons(actions.ACTIONS, order=150)
 
 site.admin_urls.add(
-    path("editions/<int:pk>/submit/", views.SubmitView.as_view(), name="edition-submit"),
     path("editions/<int:pk>/agenda/", views.put_on_agenda, name="edition-list"),
     path("submissions/<int:pk>/papers/", papers.index, name="submission-papers"),
     path("submissions/<int:pk>/cover.<slug:form>", papers.download_cover_report, name="submission-cover"),

@@ -3,14 +3,12 @@
 from django.urls import path
 
 from governance.audit import public
-from governance.audit.admin import record_views, views
+from governance.audit.admin import views
 from governance.ui import site
 
 site.information_governance_menu.add("Audit trail", "governance_admin:ledger", icon="history", order=10)
 
 site.admin_urls.add(
-    path("records/<slug:kind>/<int:pk>/", record_views.record, name="record"),
-    path("records/<slug:kind>/<int:pk>/<slug:column>/", record_views.file, name="record-file"),
     path("ledger/", views.ledger, name="ledger"),
     path("ledger/entries/", views.entries, name="ledger-entries"),
     path("ledger/verify/", views.verify, name="ledger-verify"),

@@ -9,11 +9,11 @@ from datetime import date, datetime, timedelta
 
 from django.utils import timezone
 
+from governance.decisions import call_in_status
 from governance.models import Basis, CallIn, Condition, Decision, DecisionNotice, Override
 from governance.models.decisions.decision import FROM_ANOTHER_RECORD
 from governance.rules import effective_dates
 from governance.rules.notice_periods import CallInWindow
-from governance.scrutiny.call_in import presenters as call_in_presenters
 from governance.states import GRANTING, CallInState, Outcome
 from signpost.dates import format_date
 
@@ -173,10 +173,10 @@ def describe_recording(found: FollowUp) -> list[str]:
 def _describe_call_ins(status: FollowUp) -> list[str]:
     messages = []
     if _awaits_notice(status):
-        messages.append(call_in_presenters.describe_wait(status.decision))
-    messages += call_in_presenters.describe_deadline(status.window, status.call_ins)
+        messages.append(call_in_status.describe_wait(status.decision))
+    messages += call_in_status.describe_deadline(status.window, status.call_ins)
     replaced_on = _format_decision_date(status.decided_again_by) if status.decided_again_by else ""
-    messages += call_in_presenters.describe_requests(status.decision, status.call_ins, replaced_on=replaced_on)
+    messages += call_in_status.describe_requests(status.decision, status.call_ins, replaced_on=replaced_on)
     return messages
 
 

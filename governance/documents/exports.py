@@ -10,13 +10,14 @@ from django.utils import timezone
 from django.utils.html import format_html
 
 from governance.core.files import snapshot_html
+from governance.core.ledger import verification
 from governance.core.redaction import permissions as redaction_permissions
 from governance.documents import approval_status, corrections, draft_diff
+from governance.documents import judgements as sef_snapshot
 from governance.documents import selectors as document_selectors
-from governance.evidence import snapshot as sef_snapshot
-from governance.meetings.exports import formatting
 from governance.models import CLOSED, Edition, Pin, Submission
 from governance.models.hiding.reader import stored_value
+from governance.rules import exempt_information
 from governance.states import EditionState
 from signpost.dates import format_date
 from signpost.exports.outline import CONTROL_ATTRIBUTE, GENERATED, Cover, Outline
@@ -60,8 +61,8 @@ def for_submission(submission: Submission) -> Outline:
     pin = submission.pin
     assert pin is not None
     outline = _build_outline(pin, f"Draft submitted to the {submission.body}.")
-    parts = (*outline.parts, formatting.fingerprint(pin))
-    marking = formatting.NOT_FOR_PUBLICATION if submission.access in CLOSED else ""
+    parts = (*outline.parts, verification.fingerprint(pin))
+    marking = exempt_information.NOT_FOR_PUBLICATION if submission.access in CLOSED else ""
     return replace(outline, parts=parts, marking=marking)
 
 

@@ -1,7 +1,10 @@
 """Suggest a document's new name when its versions change title, and find it from a web address that it used to have."""
 
 from django.db.models import Q, QuerySet
+from django.http import HttpRequest
+from django.urls import reverse
 
+from governance.core.ledger import visibility
 from governance.documents.next_edition import remove_years
 from governance.models import Document, Edition
 from governance.models.hiding.reader import Redactor
@@ -32,3 +35,17 @@ def is_redacted_slug(document: Document, slug: str) -> bool:
     """Return whether the public would not be shown this slug, if the document still had it."""
     as_it_was = Document(pk=document.pk, slug=slug, overseen_by_id=document.overseen_by_id)
     return Redactor().address(as_it_was) != slug
+
+
+def find_renamed_url(request: HttpRequest) -> str | None:
+    """Return the present URL of a page that was asked for under a public document's former slug."""
+    match = request.resolver_match
+    if match is None or match.namespace != "governance" or "document" not in match.kwargs:
+        return None
+    slug = match.kwargs["document"]
+    document = select_by_any_slug(slug).exclude(slug=slug).first()
+    if document is None or is_redacted_slug(document, slug):
+        return None
+    if not visibility.public_documents().contains(document):
+        return None
+    return reverse(match.view_name, kwargs=match.kwargs | {"document": document.slug}, query=request.GET)

@@ -9,7 +9,8 @@ from governance.core import permissions
 from governance.core.ledger import chain
 from governance.core.ledger.actors import Actor
 from governance.documents import approval_status
-from governance.evidence import replacements, selectors, snapshot
+from governance.documents import judgements as sef_snapshot
+from governance.evidence import replacements, selectors
 from governance.exceptions import ActionError, raise_if_errors
 from governance.models import (
     Appointment,
@@ -99,7 +100,7 @@ def validate_judgements(*, edition: Edition, by: Actor) -> list[str]:
         message = "The judgements are locked while this draft is awaiting approval."
         return [ErrorDetail(message, code="judgements_locked")]
     is_live = edition.state in (EditionState.DRAFTING, EditionState.IN_GOVERNANCE, *CORRECTABLE)
-    if not is_live and not snapshot.is_summary(edition):
+    if not is_live and not sef_snapshot.is_summary(edition):
         message = "This self-evaluation has ended, so its judgements cannot be changed."
         return [ErrorDetail(message, code="edition_ended")]
     return []
@@ -107,7 +108,7 @@ def validate_judgements(*, edition: Edition, by: Actor) -> list[str]:
 
 def is_corrected_directly(edition: Edition) -> bool:
     """Return whether a change to a judgement needs a reason, because no snapshot stands between it and the public."""
-    return edition.state in approval_status.BEGUN and snapshot.is_summary(edition)
+    return edition.state in approval_status.BEGUN and sef_snapshot.is_summary(edition)
 
 
 def save_judgements(
@@ -164,7 +165,7 @@ def save_judgement(
 def restore_judgements(*, pin: Pin, by: Actor) -> None:
     """Reset an edition's judgements to those in its snapshot. The caller checks who `by` is."""
     with chain.write_transaction():
-        judgements = snapshot.read_snapshot(pin)
+        judgements = sef_snapshot.read_snapshot(pin)
         if judgements is None:
             return
         approved = {judgement.pk: judgement for judgement in judgements}
@@ -296,7 +297,7 @@ def validate_removal(*, item: Evidence | InspectionCriterion, by: Actor) -> list
 
 def _validate_not_approved(judgement: Judgement) -> list[str]:
     pin = approval_status.adopted_pin(judgement.edition)
-    if pin and judgement in (snapshot.read_snapshot(pin) or ()):
+    if pin and judgement in (sef_snapshot.read_snapshot(pin) or ()):
         message = f"The boards approved judgement {judgement.criterion.number}, so only a new version can leave it out."
         return [ErrorDetail(message, code="judgement_approved")]
     return []

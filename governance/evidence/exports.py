@@ -2,7 +2,8 @@
 
 from collections.abc import Iterator
 
-from governance.evidence import changes, snapshot
+from governance.documents import judgements as sef_snapshot
+from governance.evidence import changes
 from governance.models import Edition, Pin
 from governance.models.hiding.reader import is_field_withheld, redacted
 from signpost.exports.outline import Paragraph, Part, Table, paragraphs
@@ -14,7 +15,7 @@ def describe_ratings(pin: Pin, shown: changes.ShownEvidence | None) -> Iterator[
     previous = Edition.objects.get(pk=shown["previous_edition"])
     if previous.is_withheld:
         return
-    judgements = [redacted(judgement) for judgement in snapshot.read_snapshot(pin) or ()]
+    judgements = [redacted(judgement) for judgement in sef_snapshot.read_snapshot(pin) or ()]
     ratings = changes.compare_ratings(judgements, previous, shown["previous_ratings"])
     if ratings is None:
         return

@@ -9,9 +9,9 @@ from django.utils import timezone
 
 from governance.core.ledger import corrections
 from governance.documents import approval_status
+from governance.documents import judgements as sef_snapshot
 from governance.documents.approval_status import PublicAccess
 from governance.documents.selectors import find_in_force
-from governance.evidence import snapshot
 from governance.models import (
     Citation,
     Edition,
@@ -57,10 +57,10 @@ def list_findings(edition: Edition) -> QuerySet[Finding]:
 
 def get_judgement_summary(edition: Edition) -> JudgementSummary | None:
     """Return the judgements to show after the edition's text, or None if they are part of it."""
-    if not snapshot.is_summary(edition):
+    if not sef_snapshot.is_summary(edition):
         return None
     corrected = corrections.get_public_corrections(edition.judgements.all())
-    return JudgementSummary(list(snapshot.list_judgements(edition)), max(corrected.values(), default=None))
+    return JudgementSummary(list(sef_snapshot.list_judgements(edition)), max(corrected.values(), default=None))
 
 
 def list_public_judgements(access: PublicAccess) -> list[Judgement]:
@@ -68,12 +68,12 @@ def list_public_judgements(access: PublicAccess) -> list[Judgement]:
     approved = _read_approved(access)
     if approved is not None:
         return approved
-    return [redacted(judgement) for judgement in snapshot.list_judgements(access.edition)]
+    return [redacted(judgement) for judgement in sef_snapshot.list_judgements(access.edition)]
 
 
 def _read_approved(access: PublicAccess) -> list[Judgement] | None:
     """Return the judgements in the public text, or None if they are not part of it."""
-    if access.pin is None or (approved := snapshot.read_snapshot(access.pin)) is None:
+    if access.pin is None or (approved := sef_snapshot.read_snapshot(access.pin)) is None:
         return None
     if is_field_withheld(access.pin, "html"):
         return []

@@ -3,18 +3,22 @@
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
+from datetime import datetime
 from typing import cast
 
 from django.core.exceptions import ValidationError
 from django.db.models import Field
+from django.utils import timezone
 from django.utils.text import capfirst
 
 from governance.core.ledger.corrections import is_different
-from governance.models import CLOSED, Meeting
+from governance.models import CLOSED, Erasure, LedgerEntry, Meeting
 from governance.models.meeting_fields import DETAIL_FIELDS, ENTRY_FIELDS, MINUTED_FIELDS
 from governance.rules import attendance, terms_of_reference
 from governance.states import CALLED_OFF
+from signpost.caching.lookups import cache_until_changed
 from signpost.database.erasure import ERASED
+from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
 _WEB_URL = re.compile(r"https?://\S+", re.IGNORECASE)
@@ -105,3 +109,18 @@ def _check_names(names: Iterable[str]) -> None:
 
 def _get_field(name: str) -> Field:
     return cast("Field", Meeting._meta.get_field(name))
+
+
+def removed_attendance(meeting: Meeting) -> str:
+    """Return a notice if any of the meeting's attendance was disposed of, or ""."""
+    return _describe_removed_attendance(meeting.pk)
+
+
+@cache_until_changed
+def _describe_removed_attendance(meeting_id: int) -> str:
+    erased = LedgerEntry.objects.filter(subject__in=Erasure.objects.values("subject"), action="attendance.erased")
+    last = erased.filter(payload__canonical__contains=f'"meeting_id":{meeting_id},').order_by("-seq").first()
+    if last is None:
+        return ""
+    day = format_date(timezone.localtime(datetime.fromisoformat(last.at)))
+    return f"The attendance record was removed on {day}, at the end of its retention period."

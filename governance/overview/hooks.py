@@ -3,12 +3,13 @@
 from django.urls import URLResolver, include, path
 from wagtail import hooks
 
-from governance.overview import plan_import, registers
-from governance.overview.home import next_meeting, own_actions
+from governance.overview import plan_import, record_page, registers
+from governance.overview.home import call_in_tasks, next_meeting, own_actions
 from governance.overview.home import views as home_views
 from governance.overview.tracker import views as tracker_views
 from governance.ui import site
 from governance.ui.buttons import views as button_views
+from governance.ui.home_tasks import OfficerTasks
 from signpost import features
 
 site.set_up_menu.show_as("Set-up", icon="cogs", order=130)
@@ -20,6 +21,7 @@ site.governance_menu.add("Strategies and plans", "governance_admin:editions", ic
 site.governance_menu.add("Registers", "governance_admin:registers", icon="list-ul", order=50)
 
 features.add_tasks(own_actions.get_tasks)
+features.add_tasks(OfficerTasks(call_in_tasks.get_tasks))
 hooks.register("construct_homepage_panels", home_views.add_warnings_panel)
 hooks.register("construct_homepage_panels", next_meeting.add_next_meeting_panel)
 hooks.register("construct_homepage_panels", home_views.add_scorecard_panel)
@@ -29,6 +31,8 @@ site.admin_urls.add(
     path("editions/", tracker_views.tracker, name="editions"),
     path("actions/<slug:kind>/<int:pk>/<slug:name>/", button_views.open_action, name="act"),
     path("imports/plan/", plan_import.ImportPlanView.as_view(), name="import-plan"),
+    path("records/<slug:kind>/<int:pk>/", record_page.record, name="record"),
+    path("records/<slug:kind>/<int:pk>/<slug:column>/", record_page.file, name="record-file"),
     path("registers/", registers.registers, name="registers"),
 )
 

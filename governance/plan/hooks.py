@@ -5,6 +5,7 @@ from django.urls import include, path
 from governance.plan.admin import home_tasks, owner_views, tracker_import
 from governance.plan.admin.board_scorecard import board_scorecard
 from governance.plan.admin.viewsets import YearViewSet
+from governance.plan.public import indicators
 from governance.plan.public import views as public_views
 from governance.ui import site
 from governance.ui.home_tasks import OfficerTasks
@@ -25,6 +26,13 @@ _IMPORT_URLS = [
 features.admin_urls.add(path("plan-import/", include((_IMPORT_URLS, "plan_import_admin"))))
 
 site.public_urls.add(
+    # These come first, because a plan's URLs would take "indicators" for a year.
+    path("plan/indicators/", indicators.index, name="indicators"),
+    path("plan/indicators/<slug:slug>/", indicators.detail, name="indicator"),
+    path("plan/indicators/<slug:slug>.json", indicators.download_json, name="indicator-json"),
+    path("plan/indicators/<slug:slug>.csv", indicators.download_csv, name="indicator-csv"),
+    path("plan/indicators/<slug:slug>.svg", indicators.chart, name="indicator-chart"),
+    path("plan/indicators/measures/<int:pk>.svg", indicators.measure_chart, name="measure-chart"),
     path("plan/", public_views.current, name="plan"),
     path("plan/<slug:year>/", public_views.year, name="plan_year"),
     path("plan/<slug:year>/outturn/", public_views.outturn, name="plan_outturn"),

@@ -20,8 +20,6 @@ from governance.models import (
     ConfirmationLink,
     Erasure,
     ErasureRequest,
-    LedgerEntry,
-    Meeting,
     Membership,
     Minutes,
     Paper,
@@ -31,8 +29,7 @@ from governance.models import (
 from governance.models.documents import Edition
 from governance.privacy.erasure import blockers as erasure_blockers
 from governance.states import EditionState
-from signpost.caching.lookups import cache_until_changed
-from signpost.dates import format_date, months_after
+from signpost.dates import months_after
 from signpost.errors import ErrorDetail
 
 TO_BE_CONFIRMED = "To be confirmed by the council"
@@ -153,21 +150,6 @@ def due_for_disposal(on: date | None = None) -> list[DueForDisposal]:
         for line in _due(record_class, rules[record_class.code], on)
     ]
     return sorted(lines, key=lambda line: line.since)
-
-
-def removed_attendance(meeting: Meeting) -> str:
-    """Return a notice if any of the meeting's attendance was disposed of, or ""."""
-    return _describe_removed_attendance(meeting.pk)
-
-
-@cache_until_changed
-def _describe_removed_attendance(meeting_id: int) -> str:
-    erased = LedgerEntry.objects.filter(subject__in=Erasure.objects.values("subject"), action="attendance.erased")
-    last = erased.filter(payload__canonical__contains=f'"meeting_id":{meeting_id},').order_by("-seq").first()
-    if last is None:
-        return ""
-    day = format_date(timezone.localtime(datetime.fromisoformat(last.at)))
-    return f"The attendance record was removed on {day}, at the end of its retention period."
 
 
 def validate_disposal(row: Model) -> list[str]:

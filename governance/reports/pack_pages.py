@@ -13,10 +13,10 @@ from governance.bodies import presenters as body_presenters
 from governance.coproduction import selectors as coproduction_selectors
 from governance.core.files import snapshot_html
 from governance.documents import corrections
+from governance.documents import judgements as sef_snapshot
 from governance.documents.routes import public_workshops
 from governance.documents.selectors import DocumentOverview
 from governance.evidence import changes as evidence_changes
-from governance.evidence import snapshot as sef_snapshot
 from governance.indicators.selectors import load_series
 from governance.meetings import papers
 from governance.meetings.exports import agenda, decision_notice, formatting

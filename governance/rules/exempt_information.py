@@ -25,6 +25,7 @@ PARAGRAPHS = {
 # The fields that say whether and why an agenda item or submission is private.
 COLUMNS = ("access", "exempt_paragraph", "closed_reason", "public_title")
 DEFAULT_PUBLIC_TITLE = "An item taken in private"
+NOT_FOR_PUBLICATION = "Not for publication"
 
 
 def is_private(item: AgendaItem) -> bool:

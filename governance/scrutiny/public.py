@@ -7,7 +7,7 @@ from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
-from governance.documents.public.views import serve_file
+from governance.core.files.responses import serve_file
 from governance.scrutiny import selectors
 
 PAGE_SIZE = 20

@@ -19,10 +19,10 @@ from cms.translations.versions.presenters import get_edit_url
 from cms.translations.versions.public_text import find_public_text
 from governance.core.redaction.permissions import can_read_draft, redactor_for
 from governance.documents import approval_status
-from governance.documents.admin.progress import get_draft_url
 from governance.documents.drafting.permissions import get_readable_documents
 from governance.documents.pages import GovernedPage
 from governance.models import Edition
+from governance.overview.editions.admin.progress import get_draft_url
 from signpost.screens.action_view import ActionView, Crumb
 
 _ADD_TITLE = "Add Easy Read or translation"

@@ -7,9 +7,10 @@ from django import forms
 from django.db.models import QuerySet
 
 from governance.coproduction import selectors as coproduction_selectors
+from governance.coproduction.admin import open_comments
 from governance.documents import routes as draft_routes
 from governance.documents import text_diff
-from governance.documents.admin import open_comments
+from governance.documents.admin.hidden_content import DraftAttachmentsMixin
 from governance.documents.admin.implication_forms import ImplicationReviewMixin
 from governance.meetings import papers
 from governance.meetings.admin.agenda.forms import PrivateForm
@@ -18,7 +19,6 @@ from governance.rules import approval_routes
 from governance.states import Outcome
 from governance.ui.base_forms import ActionModelForm, BaseActionForm, ReasonForm
 from governance.ui.fields import OUTCOMES, MeetingChoiceField, set_queryset, textarea
-from governance.ui.hidden_content import DraftAttachmentsMixin
 from signpost.forms.choices import offer_valid_choices
 from signpost.forms.text_limits import TextLimitsMixin
 

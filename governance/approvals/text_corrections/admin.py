@@ -12,13 +12,13 @@ from governance.approvals.text_corrections import actions, permissions, preview
 from governance.core.files import snapshot_html
 from governance.core.redaction.permissions import can_read_draft
 from governance.documents import corrections, draft_diff, text_diff
+from governance.documents.admin.hidden_content import DraftAttachmentsMixin
 from governance.documents.admin.views import get_edition, get_edition_crumbs
 from governance.models import Edition, Person, Pin, TextCorrection
 from governance.ui.action_view import GovernanceActionView
 from governance.ui.base import action_view, get_blocking_errors, run_action
 from governance.ui.base_forms import BaseActionForm, correction_reason_field
 from governance.ui.fields import textarea
-from governance.ui.hidden_content import DraftAttachmentsMixin
 from governance.ui.record_urls import get_detail_url
 from signpost.screens.action_view import Crumb
 

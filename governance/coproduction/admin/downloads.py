@@ -10,8 +10,8 @@ from governance.coproduction.admin.readable import list_readable_comments
 from governance.coproduction.comments import Comment, Source
 from governance.core.redaction.permissions import can_read_draft
 from governance.documents.admin.views import get_edition
-from governance.meetings.exports import formatting
 from governance.models import Edition, FeedbackTheme
+from governance.rules import exempt_information
 from governance.ui.base import read_only_view
 from signpost.dates import format_date
 from signpost.exports.outline import Outline, Paragraph, Part, Table
@@ -33,7 +33,7 @@ def _build_outline(edition: Edition, comments: list[Comment]) -> Outline:
         )
         parts.append(Table(section, ("From", "Comment", "Answer"), rows))
     content = tuple(parts) or (Paragraph(_NO_COMMENTS),)
-    return Outline(_TITLE, edition.title, content, _describe_date(), marking=formatting.NOT_FOR_PUBLICATION)
+    return Outline(_TITLE, edition.title, content, _describe_date(), marking=exempt_information.NOT_FOR_PUBLICATION)
 
 
 def _build_workbook(edition: Edition, comments: list[Comment]) -> bytes:
@@ -49,7 +49,7 @@ def _build_workbook(edition: Edition, comments: list[Comment]) -> bytes:
         for comment in comments
     ]
     sheet = Worksheet(_TITLE, _WORKSHEET_COLUMNS, rows, if_empty=_NO_COMMENTS)
-    return to_xlsx(edition.title, f"{_describe_date()}. {formatting.NOT_FOR_PUBLICATION}.", [sheet])
+    return to_xlsx(edition.title, f"{_describe_date()}. {exempt_information.NOT_FOR_PUBLICATION}.", [sheet])
 
 
 def _describe_date() -> str:

@@ -12,7 +12,9 @@ from governance.decisions.actions import confirm, duty_overrides
 from governance.decisions.admin import resolution_wording
 from governance.decisions.admin.decision_forms import ConditionFormSet, ConditionsMixin, FormalitiesForm
 from governance.decisions.conditions import text_changes
+from governance.documents.admin.hidden_content import DraftAttachmentsMixin
 from governance.meetings.actions import private_session
+from governance.meetings.admin.papers.hidden_content import check_private_edition, check_private_item
 from governance.models import (
     OPEN_STATES,
     Access,
@@ -46,7 +48,6 @@ from governance.ui.fields import (
     set_queryset,
     textarea,
 )
-from governance.ui.hidden_content import DraftAttachmentsMixin, check_private_edition, check_private_item
 from signpost.forms.choices import offer_valid_choices
 from signpost.hidden_content.forms import HiddenContentMixin
 

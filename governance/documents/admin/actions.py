@@ -1,13 +1,11 @@
 """Admin actions for documents and their editions."""
 
-from governance.decisions.admin.forms import MakePublicForm
 from governance.documents import review_dates
 from governance.documents.actions import editions, implications, reviews
 from governance.documents.admin.forms import (
     AmendDocumentForm,
     AmendEditionForm,
     EndReviewForm,
-    KeepNameForm,
     RenameDocumentForm,
     ReturnToEditorForm,
     ReviewForm,
@@ -17,10 +15,8 @@ from governance.documents.admin.implication_forms import (
     RequireImplicationForm,
     ReviewImplicationsForm,
 )
-from governance.documents.admin.page.facts import SharedFacts
 from governance.documents.drafting import actions as drafting
 from governance.documents.routes import expected_implications, expected_route
-from governance.meetings.actions import private_session
 from governance.ui.buttons.base import Actions, RecordActionView
 
 
@@ -38,17 +34,6 @@ class RenameDocumentView(RecordActionView):
     action = staticmethod(editions.rename_document)
     validator = staticmethod(editions.validate_name_choice)
     success_message = "Series renamed. Links to its old web address still work."
-
-
-class KeepNameView(RecordActionView):
-    page_title = "Keep the series’ name"
-    form_class = KeepNameForm
-    action = staticmethod(editions.keep_document_name)
-    validator = staticmethod(editions.validate_name_choice)
-    success_message = "The series keeps its name."
-
-    def is_listed(self) -> bool:
-        return SharedFacts(self.object).offers_renaming
 
 
 class SetReviewView(RecordActionView):
@@ -96,14 +81,6 @@ class ReturnToEditorView(RecordActionView):
     success_message = "Returned to the editor: {object}."
 
 
-class MakeTextPublicView(RecordActionView):
-    page_title = "Make public"
-    form_class = MakePublicForm
-    action = staticmethod(private_session.make_text_public)
-    validator = staticmethod(private_session.validate_make_text_public)
-    success_message = "Made public: {object}."
-
-
 class RecordImplicationsView(RecordActionView):
     page_title = "Add implications"
     form_class = ImplicationsForm
@@ -139,9 +116,7 @@ ACTIONS: Actions = {
         "end-review": EndReviewView,
         "edit": AmendEditionView,
         "rename-series": RenameDocumentView,
-        "keep-name": KeepNameView,
         "return-to-editor": ReturnToEditorView,
-        "make-public": MakeTextPublicView,
         "implication": RecordImplicationsView,
         "review-implications": ReviewImplicationsView,
     },

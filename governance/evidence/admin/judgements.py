@@ -8,9 +8,9 @@ from django.db.models import Q
 from django.urls import reverse
 
 from governance.core.ledger.corrections import is_different
-from governance.documents import approval_status
+from governance.documents import approval_status, judgements
 from governance.documents.admin.views import get_edition_crumbs
-from governance.evidence import actions, selectors, snapshot
+from governance.evidence import actions, selectors
 from governance.models import Edition, InspectionCriterion, Judgement
 from governance.models.hiding.reader import unredacted
 from governance.states import CORRECTABLE
@@ -38,7 +38,7 @@ class JudgementsForm(BaseActionForm):
         self.previous = selectors.find_previous_edition(about)
         earlier = selectors.list_public_judgements(self.previous) if self.previous else []
         previous = {judgement.criterion_id: judgement for judgement in earlier}
-        current = {judgement.criterion_id: judgement for judgement in snapshot.list_judgements(about)}
+        current = {judgement.criterion_id: judgement for judgement in judgements.list_judgements(about)}
         criteria = InspectionCriterion.objects.filter(Q(is_removed=False) | Q(pk__in=list(current)))
         self.rows = [
             self._add_row(criterion, current.get(criterion.pk), previous.get(criterion.pk)) for criterion in criteria
@@ -91,7 +91,7 @@ class JudgementsView(GovernanceActionView):
 
     @property
     def needs_correction(self) -> bool:
-        return self.object.state in CORRECTABLE and not snapshot.is_summary(self.object)
+        return self.object.state in CORRECTABLE and not judgements.is_summary(self.object)
 
     def get_crumbs(self) -> list[Crumb]:
         return get_edition_crumbs(self.object)
@@ -109,7 +109,7 @@ class JudgementsView(GovernanceActionView):
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_context_data(
             edition=self.object,
-            is_summary=snapshot.is_summary(self.object),
+            is_summary=judgements.is_summary(self.object),
             needs_correction=self.needs_correction,
             has_unapproved_edits=_has_unapproved_edits(self.object),
             **kwargs,
@@ -118,8 +118,8 @@ class JudgementsView(GovernanceActionView):
 
 def _has_unapproved_edits(edition: Edition) -> bool:
     pin = approval_status.adopted_pin(edition)
-    approved = snapshot.read_snapshot(pin) if pin else None
+    approved = judgements.read_snapshot(pin) if pin else None
     if approved is None:
         return False
     with unredacted():
-        return snapshot.render(approved) != snapshot.render(snapshot.list_judgements(edition))
+        return judgements.render(approved) != judgements.render(judgements.list_judgements(edition))

@@ -14,10 +14,10 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.approvals.admin import next_steps
+from governance.core.files.responses import serve_file
 from governance.core.permissions import get_clerked_bodies, validate_clerk
 from governance.core.redaction import permissions as redaction_permissions
 from governance.decisions.admin.import_view import DecisionsImportView
-from governance.documents.public.views import serve_file
 from governance.meetings import papers
 from governance.meetings.actions import agenda, schedule, status
 from governance.meetings.admin.agenda.context import render_item

@@ -13,10 +13,10 @@ from django.utils.text import capfirst
 from governance.approvals import exports as cover_report
 from governance.coproduction import selectors as coproduction_selectors
 from governance.core.files import snapshot_html
-from governance.core.ledger import corrections
+from governance.core.ledger import corrections, verification
 from governance.documents import implications
 from governance.meetings import papers, work_programme
-from governance.meetings.exports import attendance_list, formatting, verification
+from governance.meetings.exports import attendance_list, formatting
 from governance.meetings.minutes import previous_minutes
 from governance.meetings.minutes.exports import minutes
 from governance.models import AgendaItem, Body, Meeting, MeetingAction, Paper, Pin

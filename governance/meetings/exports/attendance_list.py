@@ -6,8 +6,8 @@ from datetime import date
 
 from django.template.defaultfilters import pluralize
 
+from governance.meetings.details import removed_attendance
 from governance.models import Appointment, Attendance, Interest, Meeting, Membership, Post
-from governance.privacy import retention
 from governance.rules import attendance as attendance_rules
 from governance.rules import exempt_information, quorum
 from signpost.caching.lookups import cache_until_changed
@@ -83,7 +83,7 @@ def build_attendance(meeting: Meeting, marks: Mapping[int, str] | None = None) -
             for attendance in present
         )
         yield Table("Present", ("Member", "Attendance"), tuple(table))
-    if removed := retention.removed_attendance(meeting):
+    if removed := removed_attendance(meeting):
         yield Paragraph(removed)
     elif not present:
         yield Paragraph("Attendance was not recorded.")
@@ -105,7 +105,7 @@ def summarise_attendance(meeting: Meeting) -> tuple[list[Part], bool | None]:
             parts += [Paragraph("", part.caption), Bullets(tuple(_format_row(*row) for row in part.rows))]
         elif isinstance(part, Paragraph):
             parts.append(part)
-    if not has_members or retention.removed_attendance(meeting):
+    if not has_members or removed_attendance(meeting):
         return parts, None
     counted = quorum.of_meeting(meeting)
     count, *explanation = counted.sentences

@@ -10,14 +10,11 @@ from django.utils.html import format_html
 
 from governance.core.emails import absolute_url
 from governance.meetings.details import list_details
-from governance.meetings.exports import verification
 from governance.meetings.papers import is_to_follow
-from governance.models import Condition, Engagement, Meeting, MeetingAction, Paper, Pin
+from governance.models import Condition, Engagement, Meeting, MeetingAction, Paper
 from signpost.dates import format_date, format_time, format_weekday_date
 from signpost.exports.outline import Heading, Paragraph, Part, PinnedText, Table, paragraphs
 from signpost.exports.rich_text import LinkedText
-
-NOT_FOR_PUBLICATION = "Not for publication"
 
 
 def format_datetime(at: datetime) -> str:
@@ -71,11 +68,6 @@ def link(text: str, path: str, *, label: str) -> PinnedText:
     """Return a paragraph with a link to this site that also works from a downloaded file."""
     url = absolute_url(path)
     return PinnedText(format_html('<p><strong>{}:</strong> <a href="{}">{}</a></p>', label, url, text))
-
-
-def fingerprint(pin: Pin) -> Paragraph:
-    """Return the verification line, with the snapshot's fingerprint in its link."""
-    return verification.build_line(fingerprint=pin.public_fingerprint)
 
 
 def tabulate_engagements(engagements: Iterable[Engagement]) -> Table:

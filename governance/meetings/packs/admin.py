@@ -11,9 +11,9 @@ from django.views.decorators.http import require_safe
 from wagtail.admin import messages
 from wagtail.admin.auth import any_permission_required
 
+from governance.core.files.responses import serve_file
 from governance.core.permissions import PERMISSION
 from governance.core.redaction.permissions import can_open_files
-from governance.documents.public.views import serve_file
 from governance.meetings.packs import storage, tasks
 from governance.meetings.packs.content import FRONT, list_files
 from governance.meetings.packs.file_warnings import get_warning

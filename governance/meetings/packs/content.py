@@ -15,8 +15,9 @@ from django.urls import reverse
 from governance.approvals import exports as cover_report
 from governance.core.emails import absolute_url
 from governance.core.files import snapshot_html
+from governance.core.ledger import verification
 from governance.core.redaction import report_files
-from governance.meetings.exports import agenda, formatting, verification
+from governance.meetings.exports import agenda, formatting
 from governance.meetings.minutes.exports import minutes
 from governance.meetings.volumes import MAIN, Volume, list_volumes
 from governance.models import CLOSED, KeptFile, Meeting, Paper, PinnedFile

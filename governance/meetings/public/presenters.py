@@ -10,11 +10,10 @@ from django.utils import timezone
 from governance.core.ledger import corrections, visibility
 from governance.decisions import selectors as decision_selectors
 from governance.meetings import papers
-from governance.meetings.details import Detail, list_details
+from governance.meetings.details import Detail, list_details, removed_attendance
 from governance.meetings.exports import registry as export_registry
 from governance.meetings.volumes import Volume, list_volumes
 from governance.models import AgendaItem, Attendance, CallIn, Decision, Meeting, Paper, Rectification
-from governance.privacy import retention
 from governance.rules import attendance as attendance_rules
 from governance.rules import exempt_information
 from governance.scrutiny import selectors as scrutiny_selectors
@@ -86,7 +85,7 @@ def build_page(meeting: Meeting) -> MeetingPage:
         printed=tuple((kind, export_registry.KINDS[kind].title) for kind in export_registry.get_public_kinds(meeting)),
         packs=tuple(volume for volume in list_volumes(meeting) if volume.published_at),
         notes=tuple(meeting.rectifications.for_the_public()),
-        removed_attendance=retention.removed_attendance(meeting) if meeting.state in HAS_MET else "",
+        removed_attendance=removed_attendance(meeting) if meeting.state in HAS_MET else "",
         call_ins=call_ins,
         corrected_call_ins=corrections.get_public_corrections(call_ins),
     )

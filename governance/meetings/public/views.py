@@ -10,11 +10,11 @@ from django.utils.http import urlencode
 from django.views.decorators.http import require_safe
 
 from governance.coproduction import selectors as coproduction_selectors
+from governance.core.files.responses import serve_file
 from governance.core.ledger import corrections
 from governance.decisions import selectors as decision_selectors
 from governance.decisions.public.decision_list import Choice
 from governance.documents import implications
-from governance.documents.public.views import serve_file
 from governance.meetings import papers
 from governance.meetings.public import presenters as meeting_presenters
 from governance.models import Body, Decision, Meeting, Paper

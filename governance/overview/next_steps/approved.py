@@ -8,8 +8,9 @@ from django.utils import timezone
 
 from governance.approvals.text_corrections.permissions import list_checkers
 from governance.documents import approval_status, review_dates
-from governance.documents.admin.page.facts import SharedFacts
 from governance.models import Edition, PriorApproval, TextCorrection
+from governance.overview.editions.admin.facts import SharedFacts
+from governance.overview.next_steps import call_in as call_in_steps
 from governance.overview.next_steps.edition_step import (
     EditionStep,
     build_check_step,
@@ -18,7 +19,6 @@ from governance.overview.next_steps.edition_step import (
     link,
 )
 from governance.overview.next_steps.jobs import Job
-from governance.scrutiny.call_in.admin import next_step as call_in_steps
 from governance.states import CORRECTABLE
 from governance.ui.record_urls import get_detail_url
 from signpost.dates import format_date

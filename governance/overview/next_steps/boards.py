@@ -9,8 +9,8 @@ from django.utils import timezone
 from governance.approvals.admin import next_steps
 from governance.core import permissions
 from governance.decisions.actions import amend
-from governance.documents.admin.page.facts import SharedFacts
 from governance.models import AgendaItem, Edition, Person, Submission
+from governance.overview.editions.admin.facts import SharedFacts
 from governance.overview.next_steps import meetings
 from governance.overview.next_steps.edition_step import (
     EditionStep,

@@ -12,8 +12,9 @@ from governance.decisions.conditions import agenda_items, text_changes
 from governance.decisions.conditions.admin import presenters
 from governance.decisions.conditions.delegates import selectors as delegates
 from governance.documents import amendments
-from governance.documents.admin.page.facts import SharedFacts
 from governance.models import Condition, Decision, Edition, Pin, Submission
+from governance.overview.editions.admin.facts import SharedFacts
+from governance.overview.next_steps import call_in as call_in_steps
 from governance.overview.next_steps import drafts, meeting_sign_off, meetings
 from governance.overview.next_steps.edition_step import (
     EditionStep,
@@ -26,7 +27,6 @@ from governance.overview.next_steps.edition_step import (
 )
 from governance.overview.next_steps.jobs import Job
 from governance.rules import attendance, effective_dates
-from governance.scrutiny.call_in.admin import next_step as call_in_steps
 from governance.ui.home_tasks import Officer
 from governance.ui.record_urls import get_detail_url
 from signpost.dates import format_date

@@ -6,8 +6,8 @@ from datetime import date
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.documents.admin.page.facts import SharedFacts
-from governance.documents.admin.page.task_list import DraftTask, Status, find_next_task
+from governance.overview.editions.admin.facts import SharedFacts
+from governance.overview.editions.admin.task_list import DraftTask, Status, find_next_task
 from governance.overview.next_steps.edition_step import EditionStep, build_lead_step, link_to_decision
 from governance.overview.next_steps.jobs import Job
 from governance.states import EditionState

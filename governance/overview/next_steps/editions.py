@@ -5,12 +5,12 @@ from dataclasses import replace
 from datetime import date
 
 from governance.core import permissions
-from governance.documents.admin.page.facts import SharedFacts
 from governance.models.hiding.reader import unredacted
+from governance.overview.editions.admin.facts import SharedFacts
 from governance.overview.next_steps import approved, boards, decisions, drafts, plans
+from governance.overview.next_steps import call_in as call_in_steps
 from governance.overview.next_steps.edition_step import EditionStep
 from governance.overview.next_steps.jobs import Job
-from governance.scrutiny.call_in.admin import next_step as call_in_steps
 from governance.states import EditionState
 from governance.ui.home_tasks import Officer
 

@@ -8,9 +8,9 @@ from typing import Any
 from governance.approvals import public as route_steps
 from governance.core.ledger.serializers import subject_of
 from governance.core.redaction.permissions import redactor_for, rights_of
-from governance.documents.admin.page.facts import load_facts
 from governance.documents.review_dates import Review
 from governance.models import Document, Edition, Person, PriorApproval
+from governance.overview.editions.admin.facts import load_facts
 from governance.overview.next_steps.edition_step import EditionStep
 from governance.overview.next_steps.editions import get_steps_by_edition
 from governance.overview.next_steps.jobs import Job

@@ -8,10 +8,10 @@ from django.utils import timezone
 
 from governance.approvals.public import Step
 from governance.core.ledger.serializers import subject_of
-from governance.documents.admin.page.facts import SharedFacts
-from governance.documents.admin.page.route import list_steps
 from governance.models import Body, Meeting
 from governance.models.hiding.reader import unredacted
+from governance.overview.editions.admin.facts import SharedFacts
+from governance.overview.editions.admin.route import list_steps
 from governance.rules import approval_routes
 from governance.states import TO_COME
 from governance.ui.record_urls import get_detail_url

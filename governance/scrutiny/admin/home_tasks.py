@@ -1,4 +1,4 @@
-"""Tasks for scrutiny officers, for clerks with a briefing note, and for those who respond to scrutiny."""
+"""Tasks for scrutiny officers, and for those who respond to scrutiny."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -11,7 +11,6 @@ from governance.core import permissions
 from governance.meetings import work_programme
 from governance.models import AgendaItem, Body, LegalKind, Person, Post, Terms
 from governance.models.work_programme import FROM_SCRUTINY
-from governance.reports.selectors import list_notes_with_clerk
 from governance.scrutiny import emails, selectors
 from governance.scrutiny.actions import recommendations
 from governance.ui.home_tasks import Officer, Task
@@ -23,8 +22,6 @@ RECORD_WITHIN = timedelta(days=13)
 
 def get_tasks(officer: Officer) -> Iterator[Task]:
     yield from response_tasks(officer.person, officer.clerked, officer.on)
-    if officer.clerked:
-        yield from briefing_note_tasks(officer.clerked, officer.on)
     if boards := officer.get_bodies(Post.SCRUTINY_OFFICER):
         # A clerk has every overdue action already.
         not_clerked = [board for board in boards if board not in officer.clerked]
@@ -73,11 +70,3 @@ def unrecorded_meeting_tasks(boards: list[Body], on: date) -> Iterator[Task]:
         day = timezone.localdate(meeting.starts_at)
         title = "Record questions and recommendations"
         yield Task(day, title, "Open scrutiny", meeting, reverse("scrutiny_admin:index"), context=str(meeting))
-
-
-def briefing_note_tasks(clerked: list[Body], on: date) -> Iterator[Task]:
-    """Find the briefing notes that are waiting for a clerk to attach them."""
-    for note in list_notes_with_clerk(clerked):
-        url = reverse("governance_reports:detail", args=[note.pk])
-        context = f"{note.title}, for the {note.body}"
-        yield Task(note.sent_on or on, "Attach a briefing note to an agenda", "Open note", note, url, context=context)

@@ -10,7 +10,7 @@ from django.views.decorators.http import require_safe
 from wagtail.admin.auth import permission_required
 
 from governance.core import permissions
-from governance.documents.public.views import serve_file
+from governance.core.files.responses import serve_file
 from governance.models import Appointment, Body, LegalKind, MeetingAction, Person, Post
 from governance.scrutiny import selectors
 from governance.scrutiny.actions import questions, recommendations

@@ -11,10 +11,10 @@ from governance.audit import integrity
 from governance.bodies.actions.appointments import appoint
 from governance.core.redaction.actions import withhold
 from governance.decisions.conditions.actions import send_changes
-from governance.documents import approval_status, draft_diff, text_diff
+from governance.documents import approval_status, draft_diff, judgements, text_diff
 from governance.documents import exports as edition_export
 from governance.documents.selectors import get_document_overview
-from governance.evidence import actions, selectors, snapshot
+from governance.evidence import actions, selectors
 from governance.exceptions import ActionError
 from governance.models import Condition, Post, Withholding
 from governance.privacy.actions import erase
@@ -121,7 +121,7 @@ def test_editing_a_criterion_changes_only_drafts(cast, sef, criterion):
 def test_a_sef_submitted_before_snapshots_held_judgements_is_published_with_a_summary(client, cast, sef):
     draft = start_edition(cast, sef.document, "2091")
     with (
-        mock.patch.object(snapshot, "read_draft", return_value=None),
+        mock.patch.object(judgements, "read_draft", return_value=None),
         mock.patch.object(SelfEvaluationPage, "pinned_schema", 1),
     ):
         pin = approval_rounds.submit(cast, draft).pin

@@ -2,8 +2,8 @@
 
 from django.utils import timezone
 
-from governance.documents.admin.page.facts import SharedFacts, load_facts
 from governance.models import Edition
+from governance.overview.editions.admin.facts import SharedFacts, load_facts
 from governance.overview.next_steps.editions import get_steps_by_edition, iter_steps
 
 

@@ -7,11 +7,11 @@ from django.db.models import Model
 from django.urls import reverse
 
 from governance.approvals.admin.viewsets import RouteStageViewSet, RouteViewSet
-from governance.audit.admin import record_views
 from governance.bodies.admin.viewsets import BodyAdmin, PersonAdmin
 from governance.decisions.admin.viewsets import DecisionViewSet
 from governance.meetings.exports import registry as export_registry
 from governance.models import AgendaItem, Decision, LedgerEntry, LedgerPayload, Route
+from governance.overview import record_page
 from governance.ui import site
 from governance.ui.buttons import registry as action_registry
 from governance.ui.meeting_steps import Step, get_step_url
@@ -56,7 +56,7 @@ def _meeting_urls(item: AgendaItem) -> Iterator[str]:
 
 
 def _record_urls() -> Iterator[str]:
-    for kind, model in record_views.KINDS.items():
+    for kind, model in record_page.KINDS.items():
         for pk in _sample_pks(model):
             yield reverse("governance_admin:record", args=[kind, pk])
     for word, model in action_registry.MODELS.items():

@@ -13,11 +13,11 @@ from governance.coproduction.consultations.actions import circulations
 from governance.coproduction.consultations.actions.circulations import Invitee
 from governance.coproduction.consultations.admin.forms import get_drafts_led_by
 from governance.coproduction.consultations.permissions import get_redacted_copies, validate_shareable
+from governance.documents.admin.hidden_content import DraftAttachmentsMixin
 from governance.models import Consultation, Edition
 from governance.ui.base import get_current_person
 from governance.ui.base_forms import ActionModelForm, BaseActionForm, ReasonForm
 from governance.ui.fields import raise_errors, set_queryset, textarea
-from governance.ui.hidden_content import DraftAttachmentsMixin
 from signpost.forms.choices import offer_valid_choices
 
 DEFAULT_PERIOD = timedelta(weeks=2)

@@ -9,11 +9,11 @@ from django.utils import timezone
 from governance.coproduction.admin.forms import ask_who_took_part
 from governance.coproduction.consultations import topics
 from governance.coproduction.consultations.actions import comments, consultations
+from governance.documents.admin.hidden_content import DraftAttachmentsMixin
 from governance.models import Appointment, Consultation, ConsultationComment, Edition, FeedbackTheme, Person, Post
 from governance.ui.base import get_current_person
 from governance.ui.base_forms import ActionModelForm, BaseActionForm, PrefilledForm, ReasonForm
 from governance.ui.fields import set_queryset, textarea
-from governance.ui.hidden_content import DraftAttachmentsMixin
 from signpost.forms.choices import offer_valid_choices
 
 Status = ConsultationComment.Status

@@ -22,7 +22,7 @@ from governance.coproduction.consultations.selectors import CommentAnswers, list
 from governance.coproduction.public import Response, get_responses
 from governance.coproduction.sections import split_sections
 from governance.core.files import snapshot_html
-from governance.documents.public.views import serve_file
+from governance.core.files.responses import serve_file
 from governance.exceptions import ActionError
 from governance.models import ConsultationComment, Reviewer
 from signpost.inputs.csrf import check_origin

@@ -18,7 +18,7 @@ from governance.coproduction.consultations.screening import get_screening
 from governance.coproduction.public import get_responses
 from governance.coproduction.sections import Section, section_headings, select_for_agreement, split_sections
 from governance.core.files import snapshot_html
-from governance.documents.public.views import serve_file
+from governance.core.files.responses import serve_file
 from governance.models import Consultation, ConsultationComment
 from signpost.inputs.csrf import check_origin
 

@@ -12,6 +12,7 @@ from governance.decisions.admin import resolution_wording
 from governance.decisions.conditions import agenda_items, text_changes
 from governance.decisions.conditions.admin.presenters import describe_signer, get_listing_url
 from governance.documents import amendments, implications
+from governance.documents.admin.hidden_content import DraftAttachmentsMixin
 from governance.documents.admin.implication_forms import ImplicationReviewMixin
 from governance.models import AgendaItem, Condition, Decision, Meeting, Person, Pin
 from governance.rules import attendance, exempt_information
@@ -26,7 +27,6 @@ from governance.ui.fields import (
     set_queryset,
     textarea,
 )
-from governance.ui.hidden_content import DraftAttachmentsMixin
 from signpost.dates import format_date
 
 

@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from governance.core import permissions
 from governance.meetings import emails, papers
+from governance.meetings.admin.papers.hidden_content import check_papers
 from governance.meetings.packs.file_warnings import HIDDEN_CONTENT, list_publication_warnings
 from governance.meetings.paper_copies import describe_copies
 from governance.meetings.papers import current_papers, is_repeated
@@ -17,7 +18,6 @@ from governance.rules import exempt_information
 from governance.scrutiny.earlier_business import find_new_responses
 from governance.ui.base_forms import BaseActionForm, ReasonForm
 from governance.ui.fields import build_file_field, textarea
-from governance.ui.hidden_content import check_papers
 from signpost.hidden_content.forms import HiddenContentMixin
 
 

@@ -6,10 +6,10 @@ from django.db.models import Prefetch, Q
 from django.utils import timezone
 from django.utils.text import capfirst
 
-from governance.core.ledger import corrections
+from governance.core.ledger import corrections, verification
 from governance.decisions import correction_notes, sign_off
 from governance.decisions import selectors as decision_selectors
-from governance.meetings.exports import attendance_list, formatting, verification
+from governance.meetings.exports import attendance_list, formatting
 from governance.meetings.minutes import minutes_text, previous_minutes
 from governance.meetings.minutes.actions import minutes as minutes_actions
 from governance.meetings.minutes.exports import corrected_decisions, minutes_record, minutes_shortfalls

@@ -3,10 +3,10 @@
 import re
 from collections.abc import Mapping, Sequence
 
+from governance.meetings import details
 from governance.meetings.exports import attendance_list
 from governance.meetings.minutes import minutes_text
 from governance.models import AgendaItem, Meeting
-from governance.privacy import retention
 from governance.rules import agenda, attendance, exempt_information
 from signpost.exports.outline import Paragraph, Part
 
@@ -25,7 +25,7 @@ class StandingItems:
         self.attendance = list(
             meeting.attendance.select_related("membership__person").order_by("membership__seat", "pk")
         )
-        self.is_recorded = bool(self.attendance) and not retention.removed_attendance(meeting)
+        self.is_recorded = bool(self.attendance) and not details.removed_attendance(meeting)
         self.apologies_item = self._find_item(_APOLOGIES)
         self.declarations_item = self._find_item(_DECLARATIONS)
 

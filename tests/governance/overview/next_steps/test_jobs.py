@@ -21,7 +21,6 @@ from governance.decisions.conditions.actions import send_changes
 from governance.decisions.conditions.delegates import actions as delegates
 from governance.documents.actions import editions as edition_actions
 from governance.documents.actions import implications, reviews
-from governance.documents.admin.page.facts import SharedFacts
 from governance.documents.drafting import actions as drafting
 from governance.meetings.actions import agenda, external, papers, private_session, schedule, status
 from governance.meetings.minutes.actions import minutes
@@ -38,6 +37,7 @@ from governance.models import (
     Terms,
     Withholding,
 )
+from governance.overview.editions.admin.facts import SharedFacts
 from governance.overview.next_steps import meetings
 from governance.overview.next_steps.jobs import Job
 from governance.overview.next_steps.step import Step

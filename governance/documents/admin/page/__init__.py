@@ -1,1 +1,0 @@
-"""An edition’s page: its route, next step, task list and tabs."""

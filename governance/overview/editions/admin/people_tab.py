@@ -1,0 +1,95 @@
+"""The draft's Co-production tab: each comment beside its answers, and the ways to ask for more."""
+
+from dataclasses import dataclass
+from typing import Any
+
+from django.db.models import Count, Q
+
+from governance.approvals.admin.next_steps import workshop_links
+from governance.approvals.workshops import actions as workshop_actions
+from governance.audit import timeline
+from governance.coproduction import selectors
+from governance.coproduction.admin.changed_sections import ChangedSection, ChangedSections
+from governance.coproduction.admin.readable import get_editions, list_readable_comments
+from governance.coproduction.comments import Comment
+from governance.coproduction.consultations.actions.circulations import validate_send_answers
+from governance.coproduction.consultations.admin.circulations import get_circulations
+from governance.coproduction.consultations.admin.forms import get_drafts_led_by
+from governance.coproduction.consultations.permissions import validate_shareable
+from governance.coproduction.consultations.selectors import list_comment_answers
+from governance.core.permissions import validate_document_lead
+from governance.core.redaction.private_answers import can_read_private
+from governance.models import ConsultationComment, FeedbackTheme
+from governance.overview.editions.admin.facts import EditionFacts
+from governance.ui.base import get_blocking_errors
+
+
+@dataclass(frozen=True, slots=True)
+class _Row:
+    comment: Comment
+    answers: list[tuple[FeedbackTheme, ChangedSection | None]]
+
+
+def get_context(facts: EditionFacts) -> dict[str, Any]:
+    edition = facts.edition
+    context: dict[str, Any] = {"workshop": facts.workshop, "workshop_links": workshop_links(facts.workshop, facts.by)}
+    if not get_editions(facts.request).contains(edition):
+        return context
+    reads_private = can_read_private(edition, facts.request.user)
+    record = selectors.get_record(edition, with_private=reads_private)
+    context |= {
+        "is_readable": True,
+        "reads_private": reads_private,
+        "record": record,
+        "can_edit": not get_blocking_errors(validate_document_lead, document=edition.document, by=facts.by),
+        "is_public": selectors.has_public_record(edition),
+    }
+    if reads_private:
+        # The history quotes every version of an answer, including private ones.
+        context["history"] = timeline.of_coproduction(edition)
+    return context | _list_comments(facts, record.themes) | _list_events(facts)
+
+
+def _list_comments(facts: EditionFacts, themes: list[FeedbackTheme]) -> dict[str, Any]:
+    """`themes` are those that the user may read."""
+    comments = list_readable_comments(facts.edition, facts.request)
+    changes = ChangedSections(facts.edition)
+    open_rows: list[_Row] = []
+    other_rows: list[_Row] = []
+    for comment in comments:
+        row = _Row(comment, [(theme, changes.find(comment, theme)) for theme in comment.themes])
+        if comment.is_open:
+            open_rows.append(row)
+        else:
+            other_rows.append(row)
+    attached = {theme for comment in comments for theme in comment.themes}
+    return {
+        "comment_count": len(comments),
+        "open_rows": open_rows,
+        "other_rows": other_rows,
+        "answered_count": sum(comment.is_answered for comment in comments),
+        "closed_count": sum(not row.comment.is_answered for row in other_rows),
+        "other_themes": [theme for theme in themes if theme not in attached],
+    }
+
+
+def _list_events(facts: EditionFacts) -> dict[str, Any]:
+    edition = facts.edition
+    circulations = get_circulations(facts.request).filter(edition=edition)
+    pending = Count("comments", filter=Q(comments__status=ConsultationComment.Status.PENDING))
+    planning_errors = get_blocking_errors(workshop_actions.validate_planning, edition=edition, by=facts.by)
+    may_consult = get_drafts_led_by(facts.by).contains(edition) and not validate_shareable(edition)
+    return {
+        "may_plan_workshop": facts.workshop is None and not planning_errors,
+        "may_consult": may_consult,
+        "circulations": circulations,
+        "unsent_comments": {
+            row.comment for circulation in circulations for row in list_comment_answers(circulation) if row.unsent
+        },
+        "to_send": [
+            circulation
+            for circulation in circulations
+            if not get_blocking_errors(validate_send_answers, consultation=circulation, by=facts.by)
+        ],
+        "consultations": edition.consultations.filter(is_private=False).annotate(pending=pending),
+    }

@@ -1,0 +1,67 @@
+"""A document's versions, who approved them, and what families changed."""
+
+from typing import Any
+
+from django.db.models import prefetch_related_objects
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.views.decorators.http import require_safe
+
+from governance.approvals.prior_approvals import selectors as prior_approvals
+from governance.approvals.public import get_route_steps
+from governance.coproduction import selectors as coproduction_selectors
+from governance.core.ledger import visibility
+from governance.documents import corrections
+from governance.documents import selectors as document_selectors
+from governance.documents.selectors import PublicEdition
+from governance.models import Document
+from governance.overview.editions.public import presenters
+from governance.overview.editions.public.versions import load_versions
+from governance.ui.public.slugs import get_by_slug
+
+
+@require_safe
+def document_history(request: HttpRequest, document: str) -> HttpResponse:
+    """Show the approval of the version in force, the drafts on their way, and the earlier versions."""
+    found = get_by_slug(document, visibility.public_documents())
+    prefetch_related_objects([found], "editions")
+    overview = document_selectors.get_document_overview(found)
+    (entry,) = presenters.build_pages([overview])
+    coproduced = list(coproduction_selectors.editions_with_public_record().filter(document=found).order_by("-pk"))
+    coproduced.sort(key=lambda version: version != overview.in_force)
+    current = [overview.in_force, *entry.pending]
+    public = document_selectors.public_edition(overview.in_force, overview=overview) if overview.in_force else None
+    context = {
+        "entry": entry,
+        "steps": presenters.load_steps([entry]),
+        "approval": _load_approval(public) if public else None,
+        "coproduced": coproduced,
+        "changes": {version: presenters.list_changes(version) for version in coproduced if version in current},
+        "text_versions": {version: load_versions(version.pk, overview.on) for version in entry.pending},
+        "assumptions": {version: document_selectors.assumption(version) for version in overview.on_its_route},
+    }
+    return render(request, "governance/documents/history.html", context)
+
+
+@require_safe
+def edition_approval(request: HttpRequest, document: str, edition: str) -> HttpResponse:
+    """Show the approval of one version that is or was in force."""
+    editions = get_by_slug(document, Document.objects.all()).editions.select_related("document")
+    public = document_selectors.public_edition(get_by_slug(edition, editions))
+    if public is None:
+        raise Http404
+    context = {
+        "approval": _load_approval(public),
+        "has_coproduction": coproduction_selectors.has_public_record(public.edition),
+    }
+    return render(request, "governance/documents/edition_approval.html", context)
+
+
+def _load_approval(public: PublicEdition) -> dict[str, Any]:
+    return {
+        "public": public,
+        "prior": prior_approvals.find_accepted(public.edition),
+        "route": get_route_steps(public.edition, public),
+        "versions": load_versions(public.edition.pk, public.on) if public.pin else [],
+        "corrections": corrections.list_corrections(public.pin),
+    }
