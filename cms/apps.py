@@ -30,7 +30,7 @@ class CmsConfig(AppConfig):
         from cms.models.checks import check_page_types
         from cms.news.forms import NewsForm
         from cms.redirects import signal_handlers as redirect_signal_handlers
-        from cms.starter import signal_handlers as starter_signal_handlers
+        from cms.starter import review_dates as starter_review_dates
         from cms.translations import signal_handlers as translation_signal_handlers
         from cms.weekly_email import signal_handlers as weekly_email_signal_handlers
         from signpost.caching import table_versions
@@ -63,6 +63,6 @@ class CmsConfig(AppConfig):
         document_addresses.connect()
         account_signal_handlers.connect()
         redirect_signal_handlers.connect()
-        starter_signal_handlers.connect()
+        starter_review_dates.connect()
         translation_signal_handlers.connect()
         weekly_email_signal_handlers.connect()

@@ -11,6 +11,8 @@ def _is_superuser(user: Any) -> bool:
 
 # Under /, with no namespace.
 public_urls = UrlGroup("register_site_public_urls")
+# Under /admin/starter-pages/, in the "starter" namespace.
+starter_urls = UrlGroup("register_starter_urls")
 
 # Wagtail's own menus. Only a superuser sees an entry that is added without `shown_if`.
 reports_menu = MenuGroup("register_reports_menu_item", _is_superuser)

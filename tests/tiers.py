@@ -15,6 +15,7 @@ EVERYDAY = (
     "tests/cms/accounts/test_sign_in.py",
     "tests/cms/admin/test_menus.py",
     "tests/cms/alerts/",
+    "tests/cms/appointments/",
     "tests/cms/bootstrap/test_branding.py",
     "tests/cms/launch/demo/test_dates.py",
     "tests/cms/translations/test_versions.py",

@@ -35,6 +35,17 @@ class CrisisContactsWarning(Component):
         return {"problems": self.problems}
 
 
+class SuperuserAdvice(Component):
+    name = "superuser-advice"
+    order = 11
+    template_name = "wagtailadmin/home/superuser.html"
+
+
+def add_superuser_advice(request: Any, panels: list[Component]) -> None:
+    if request.user.is_superuser:
+        panels.append(SuperuserAdvice())
+
+
 def add_crisis_contacts_warning(request: HttpRequest, panels: list[Component]) -> None:
     """Warn the people who can confirm the crisis contacts when a live site's check is overdue."""
     if not request.user.has_perm("search.change_crisiscontact") or not has_launched():

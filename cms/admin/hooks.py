@@ -21,6 +21,7 @@ hooks.register("construct_reports_menu", menu.arrange_reports_menu, order=1000)
 hooks.register("construct_settings_menu", menu.arrange_settings_menu, order=1000)
 
 hooks.register("construct_homepage_panels", dashboard.add_crisis_contacts_warning)
+hooks.register("construct_homepage_panels", dashboard.add_superuser_advice)
 hooks.register("construct_homepage_panels", dashboard.remove_workflow_panels)
 hooks.register("construct_homepage_panels", dashboard.remove_author_panels)
 # Last, because Wagtail's own hooks add the items that it removes.

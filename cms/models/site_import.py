@@ -1,6 +1,7 @@
 """An import of the council's old website, and the record of where each page and file went."""
 
 import zlib
+from pathlib import Path
 from uuid import uuid4
 
 from django.conf import settings
@@ -69,6 +70,11 @@ class SiteImport(models.Model):
 
     def __str__(self) -> str:
         return self.source
+
+    @property
+    def upload_path(self) -> Path:
+        """Web machines share `imports`, and backups include it."""
+        return Path(settings.DATA_DIR, "imports/sites", f"{self.uuid}.zip")
 
     @property
     def is_from_web(self) -> bool:

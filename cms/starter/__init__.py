@@ -1,1 +1,1 @@
-"""Guides, topic pages and other pages that any council can start with."""
+"""The guides and other pages that come with Signpost, and their upkeep. `cms.launch.starter_pages` adds them."""

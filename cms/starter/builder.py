@@ -1,69 +1,16 @@
-"""Turn a starter file into a page."""
+"""Turn a starter file into the values of a page's fields."""
 
 from typing import Any
 
-from django.conf import settings
-from django.db.models import Q
-from wagtail.models import Locale, Page
-
-from cms.models import HomePage, StandardPage
-from cms.starter.files import LANGUAGE_HELP, StarterFile
+from cms.starter.files import StarterFile
 from cms.starter.selectors import find_page
 from localoffer.guides.body_reader import BodyReader
 from localoffer.guides.importer import parse_guide
 from localoffer.imports.term_mapping import Terms
-from localoffer.models import GuideIndexPage, GuidePage, GuideTerm, KeyGuide, Term, TopicIndexPage, TopicPage
-from signpost.pages.indexing import skip_wagtail_indexing
+from localoffer.models import GuidePage, GuideTerm, KeyGuide, Term
 
-# The types of a page and of its parent.
-_TYPES: dict[str, tuple[type[Page], type[Page]]] = {
-    "guides": (GuidePage, GuideIndexPage),
-    "topics": (TopicPage, TopicIndexPage),
-    "pages": (StandardPage, HomePage),
-}
 # The front matter that is stored under another name.
 PAGE_FIELDS = {"topics": "terms", "needs": "terms", "guides": "key_guides", "notice": "body"}
-
-
-def create_page(file: StarterFile, terms: Terms) -> Page | None:
-    """Add an unpublished page for the caller to save a revision of. Return None if there is no free place for it."""
-    base = find_base_page(file)
-    if base is None or find_clash(file, base):
-        return None
-    if file.kind == "translations":
-        return _create_translation(file, base, terms)
-    page_type, _ = _TYPES[file.kind]
-    page = page_type(slug=file.name, live=False, **read_values(file, terms))
-    with skip_wagtail_indexing():  # saving its first revision indexes it
-        return base.add_child(instance=page)
-
-
-def find_base_page(file: StarterFile) -> Page | None:
-    """Return the page's parent or, for a translation, the English page."""
-    if file.kind == "translations":
-        return find_page(LANGUAGE_HELP)
-    _, parent_type = _TYPES[file.kind]
-    return parent_type.objects.filter(locale__language_code=settings.LANGUAGE_CODE).first()
-
-
-def find_clash(file: StarterFile, base: Page) -> Page | None:
-    """Return any page that already has this page's slug or topic, or is the same translation."""
-    if file.kind == "translations":
-        is_same = Q(translation_key=base.translation_key) | Q(slug=base.slug)
-        return Page.objects.filter(is_same, locale__language_code=file.name).first()
-    clash = base.get_children().filter(slug=file.name).first()
-    if clash is None and file.kind == "topics":
-        return TopicPage.objects.exact_type(TopicPage).filter(**_read_subject(file.fields)).first()
-    return clash
-
-
-def _create_translation(file: StarterFile, english: Page, terms: Terms) -> Page:
-    locale, _ = Locale.objects.get_or_create(language_code=file.name)
-    page = english.specific.copy_for_translation(locale, copy_parents=True)
-    for name, value in read_values(file, terms).items():
-        setattr(page, name, value)
-    page.save()
-    return page
 
 
 def read_values(file: StarterFile, terms: Terms) -> dict[str, Any]:
@@ -91,10 +38,10 @@ def _build_translation_notice(notice: str) -> dict[str, Any]:
 def _read_topic(fields: dict[str, Any]) -> dict[str, Any]:
     values = {name: fields.get(name, "") for name in ("title", "summary", "illustration", "body")}
     values["key_guides"] = build_key_guides(fields["guides"])
-    return values | _read_subject(fields)
+    return values | read_subject(fields)
 
 
-def _read_subject(fields: dict[str, Any]) -> dict[str, Any]:
+def read_subject(fields: dict[str, Any]) -> dict[str, Any]:
     """Return the fields that choose a topic page's listings."""
     values = {"search_words": fields.get("search_words", "")}
     for facet in ("topic", "need"):

@@ -1,9 +1,11 @@
 """Give each published starter guide a review date."""
 
 from datetime import date
+from typing import Any
 
 from django.db.models import Q
 from django.utils import timezone
+from wagtail.signals import page_published
 
 from cms.models import StarterRecord
 from cms.starter.files import StarterFile
@@ -12,6 +14,14 @@ from signpost.dates import months_after
 
 _GUIDES_WITH_NEWS = {"home-education", "send-reform"}
 _MONEY_TOPIC = "Money and benefits"
+
+
+def connect() -> None:
+    page_published.connect(_set_on_publishing, sender=GuidePage)
+
+
+def _set_on_publishing(instance: GuidePage, **kwargs: Any) -> None:
+    set_review_date(instance)
 
 
 def set_review_date(guide: GuidePage) -> None:

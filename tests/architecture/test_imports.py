@@ -88,3 +88,16 @@ def test_nothing_imports_a_test_file():
 
     assert __name__ in test_modules
     assert imports == []
+
+
+def test_everyday_code_never_imports_launch_code(graph):
+    """Commands add the demo, starter pages and old website. Erasure's rules delete the copy of that website."""
+    launch = {"cms.launch", *graph.find_descendants("cms.launch")}
+    importers = {importer for module in launch for importer in graph.find_modules_that_directly_import(module)}
+
+    assert importers - launch == {
+        "cms.integrations.personal_data.rules",
+        "cms.management.commands.add_starter_pages",
+        "cms.management.commands.demo",
+        "cms.management.commands.import_site",
+    }

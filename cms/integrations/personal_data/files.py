@@ -12,7 +12,6 @@ from django.conf import settings
 from django.utils import timezone
 
 from cms.integrations.kept_files import selectors as kept_files
-from cms.launch.site_import import stored_copies
 from cms.models import FileText, SiteImport
 from governance.core.files.text import read_file_text
 from governance.core.ledger.serializers import subject_of
@@ -51,7 +50,7 @@ def find_imported_files(matchers: Sequence[TextMatcher]) -> dict[str, Path]:
 def delete_imported_file(path: Path) -> None:
     """Queue the file's deletion. Its import carries on as if the file had expired."""
     for site_import in SiteImport.objects.filter(has_copy=True):
-        if stored_copies.get_upload_path(site_import) == path:
+        if site_import.upload_path == path:
             SiteImport.objects.filter(pk=site_import.pk).update(has_copy=False)
     for plan in ImportPlan.objects.exclude(file=""):
         if Path(plan.file.path) == path:

@@ -7,10 +7,11 @@ from django.urls import reverse
 from django.utils import timezone
 
 from cms.accounts.permissions import is_new_site
-from cms.launch.onboarding.actions.officers import get_current_appointments
+from cms.appointments.actions import get_current_appointments
+from cms.appointments.permissions import validate_adding_people
 from cms.launch.onboarding.council.selectors import get_council_step
 from cms.launch.onboarding.launch import get_launch_steps
-from cms.launch.onboarding.permissions import is_lead_officer, validate_adding_people, validate_board_set_up
+from cms.launch.onboarding.permissions import is_lead_officer, validate_board_set_up
 from cms.launch.onboarding.questions import Question
 from cms.launch.onboarding.steps import Role, Step
 from cms.models import User
@@ -136,7 +137,7 @@ def _get_members_step(user: User) -> Step:
         "members",
         "Add board members",
         "Each board that is run in Signpost needs enough voting members for a quorum.",
-        reverse("onboarding:paste-people"),
+        reverse("appointments:paste-people"),
         is_done=not is_new_site() or _boards_can_be_quorate(),
         can_open=not validate_adding_people(user),
         role=Role.CLERK,
@@ -206,7 +207,7 @@ def _get_monitoring_officer_step(user: User) -> Step:
         "monitoring_officer",
         "Invite and appoint the monitoring officer",
         "They can redact records, and are emailed when anyone gains access to exempt or safeguarding content.",
-        reverse("onboarding:officers"),
+        reverse("appointments:officers"),
         is_done=posts.exclude(valid_to=timezone.localdate()).exists(),
         can_open=user.is_superuser,
         role=Role.SUPERUSER,

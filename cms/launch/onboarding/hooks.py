@@ -4,13 +4,13 @@ from django.urls import include, path
 from wagtail import hooks
 
 from cms import site
-from cms.launch.onboarding import action_views, completion, panels, views
+from cms.launch.onboarding import completion, panels, views
+from cms.launch.onboarding.boards.views import BoardsView
 from cms.launch.onboarding.council.views import CouncilView
 from cms.launch.onboarding.permissions import can_finish_list
 from signpost import features
 
 site.settings_menu.add(views.TITLE, "onboarding:launch", icon="tasks", order=1, shown_if=can_finish_list)
-site.settings_menu.add("Statutory officers", "onboarding:officers", icon="user")
 
 # After the panel of tasks has been added.
 hooks.register("construct_homepage_panels", panels.add_panels, order=100)
@@ -18,12 +18,8 @@ hooks.register("register_log_actions", completion.register_log_actions)
 
 _SET_UP_URLS = [
     path("area/", views.area, name="area"),
-    path("boards/", action_views.BoardsView.as_view(), name="boards"),
+    path("boards/", BoardsView.as_view(), name="boards"),
     path("council/", CouncilView.as_view(), name="council"),
     path("launch/", views.launch, name="launch"),
-    path("officers/", action_views.OfficersView.as_view(), name="officers"),
-    path("officers/end/", action_views.EndAppointmentView.as_view(), name="end-appointment"),
-    path("people/add/", action_views.AddPersonView.as_view(), name="add-person"),
-    path("people/paste/", action_views.PastePeopleView.as_view(), name="paste-people"),
 ]
 features.admin_urls.add(path("set-up/", include((_SET_UP_URLS, "onboarding"))))

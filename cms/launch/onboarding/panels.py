@@ -22,16 +22,8 @@ class SetUpPanel(Component):
         return {"steps": [council] if council.can_open and not council.is_done else []}
 
 
-class SuperuserPanel(Component):
-    name = "superuser-advice"
-    order = 11
-    template_name = "wagtailadmin/onboarding/superuser.html"
-
-
 def add_panels(request: Any, panels: list[Component]) -> None:
     """Show the list until it is finished, in place of the tasks that it repeats."""
-    if request.user.is_superuser:
-        panels.append(SuperuserPanel())
     if not _is_setting_up(request.user):
         return
     panels.append(SetUpPanel())

@@ -4,7 +4,6 @@ import time
 from datetime import timedelta
 from pathlib import Path
 
-from django.conf import settings
 from django.core.files import File
 from django.utils import timezone
 
@@ -15,31 +14,25 @@ from cms.launch.site_import.sources.web import WebSource
 from cms.models import SiteImport
 from signpost.transactions import update_in_batches
 
-# In DATA_DIR. Web machines share `imports`, and backups include it.
-FOLDER = "imports/sites"
 KEEP_DAYS = 30
 
 
-def get_upload_path(site_import: SiteImport) -> Path:
-    return Path(settings.DATA_DIR, FOLDER, f"{site_import.uuid}.zip")
-
-
 def save_upload(site_import: SiteImport, upload: "File[bytes]") -> None:
-    path = get_upload_path(site_import)
+    path = site_import.upload_path
     path.parent.mkdir(parents=True, exist_ok=True)
     with path.open("wb") as stored:
         stored.writelines(upload.chunks())
 
 
 def delete_upload(site_import: SiteImport) -> None:
-    get_upload_path(site_import).unlink(missing_ok=True)
+    site_import.upload_path.unlink(missing_ok=True)
 
 
 def open_source(site_import: SiteImport, wait: Wait = time.sleep) -> Source:
     """Raises UnreadableInputError."""
     if site_import.is_from_web:
         return open_website(site_import, wait)
-    path = get_upload_path(site_import) if site_import.is_upload else Path(site_import.source)
+    path = site_import.upload_path if site_import.is_upload else Path(site_import.source)
     return SavedSource(path, folder_url=site_import.folder_url)
 
 

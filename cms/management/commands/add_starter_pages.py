@@ -5,7 +5,8 @@ from typing import Any
 from django.core.management.base import CommandError, CommandParser
 from tqdm import tqdm
 
-from cms.starter import actions, outlines
+from cms.launch.starter_pages import actions
+from cms.starter import outlines
 from cms.starter.files import NOTICE
 from cms.starter.selectors import get_progress
 from localoffer.models import GuideIndexPage

@@ -5,8 +5,8 @@ import shutil
 from django.contrib.auth.models import Group
 from playwright.sync_api import expect
 
+from cms.launch.starter_pages.actions import add_drafts
 from cms.models import User
-from cms.starter.actions import add_drafts
 from cms.starter.files import read_files
 from tests.browser.conftest import force_login, live_server
 from tests.browser.support import checks

@@ -259,7 +259,7 @@ def test_a_pasted_list_sends_one_email_or_none_if_it_is_refused(root, board, is_
     rows += [] if is_valid else ["Someone Else,councillor,member0@example.org"]
     form = {"body": board.body.pk, "valid_from": "2024-01-01", "people": "\n".join(["Name,Seat,Email", *rows])}
 
-    sign_in(root).post(reverse("onboarding:paste-people"), form)
+    sign_in(root).post(reverse("appointments:paste-people"), form)
 
     assert (actions(), told()) == ((["created"] * 5, [OFFICER]) if is_valid else ([], []))
 

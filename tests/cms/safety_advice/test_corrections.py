@@ -11,11 +11,11 @@ from django.utils import timezone
 from wagtail.admin.rich_text.converters.contentstate import ContentstateConverter
 from wagtail.models import Locale, ModelLogEntry, PageLogEntry, Revision
 
+from cms.launch.starter_pages.actions import add_drafts
 from cms.models import StandardPage, User
 from cms.repairs import safety_advice
 from cms.repairs.safety_advice import correct_safety_advice
 from cms.safety_advice.corrections import read_corrections
-from cms.starter.actions import add_drafts
 from cms.starter.files import read_files
 from search.bootstrap import set_up_crisis_contacts
 from search.models import CrisisContact

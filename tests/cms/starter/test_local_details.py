@@ -9,6 +9,7 @@ from django.contrib.auth.models import Group
 from django.test import Client
 from django.urls import reverse
 
+from cms.launch.starter_pages.actions import add_drafts
 from cms.models import User
 from cms.models.approval import turn_on_approval
 from cms.starter import actions, files
@@ -36,7 +37,7 @@ def shipped(db, monkeypatch):
     """Guide "one" is published, and "two" is a draft."""
     shipped = [build_guide("one", TEAM, FEE, REMINDER), build_guide("two", TEAM)]
     monkeypatch.setattr(files, "read_files", lambda: shipped)
-    actions.add_drafts(shipped)
+    add_drafts(shipped)
     get("one").page.latest_revision.publish()
     return shipped
 

@@ -3,6 +3,7 @@
 import pytest
 from django.core.exceptions import PermissionDenied, ValidationError
 
+from cms.launch.starter_pages.actions import add_drafts
 from cms.models import User
 from cms.models.approval import turn_on_approval
 from cms.starter import actions, files
@@ -91,7 +92,7 @@ def test_local_text_is_published_in_a_councils_own_guide(guide, editor_user):
 
 
 def test_local_text_joins_the_draft_of_a_starter_topic_page(editor_user):
-    actions.add_drafts([file for file in files.read_files() if file.key == "topics/health"])
+    add_drafts([file for file in files.read_files() if file.key == "topics/health"])
 
     actions.add_local_text(find_page("topics/health"), [CLINIC], by=editor_user)
 

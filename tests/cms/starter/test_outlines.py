@@ -13,8 +13,9 @@ from django.utils import timezone
 from wagtail.models import GroupApprovalTask, Page, Workflow, WorkflowTask
 from wagtail.test.utils.form_data import nested_form_data, streamfield
 
+from cms.launch.starter_pages import actions
 from cms.models import User
-from cms.starter import actions, files
+from cms.starter import files
 from cms.starter.local_details.actions import save_answers
 from cms.starter.local_details.answers import get_questions, read_prompts
 from cms.starter.local_details.selectors import get_local_details

@@ -12,10 +12,11 @@ from django.urls import reverse
 from wagtail.models import Revision
 
 from cms.bootstrap.site import create_initial_data
+from cms.launch.starter_pages import actions, views
 from cms.models import FooterSettings
 from cms.models.approval import turn_on_approval
 from cms.repairs.safety_advice import correct_safety_advice
-from cms.starter import actions, files, home_tasks, reading_order, views
+from cms.starter import files, home_tasks, reading_order
 from cms.starter.files import LANGUAGE_HELP, START_HERE, StarterFile
 from cms.starter.selectors import get_progress
 from localoffer.models import AgePage, GuideIndexPage, GuidePage, Term, TopicIndexPage, TopicPage

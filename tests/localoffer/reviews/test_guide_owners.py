@@ -9,7 +9,7 @@ from django.core import mail
 from django.test import Client
 from django.urls import reverse
 
-from cms.starter import actions as starter
+from cms.launch.starter_pages.actions import add_drafts
 from cms.starter import files
 from cms.starter.files import StarterFile
 from localoffer.guides.exporter import export_guides
@@ -38,7 +38,7 @@ def guides(directory, monkeypatch, settings):
     travel = "Travel and transport"
     shipped = [build_guide("buses", travel), build_guide("taxis", travel), build_guide("grants", "Money and benefits")]
     monkeypatch.setattr(files, "read_files", lambda: shipped)
-    starter.add_drafts(shipped)
+    add_drafts(shipped)
     get("buses").latest_revision.publish()
     GuidePage.objects.update(review_by=None)
 

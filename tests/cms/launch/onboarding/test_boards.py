@@ -11,7 +11,7 @@ from django.urls import reverse
 from django.utils.html import escape
 
 from cms.launch.onboarding import completion
-from cms.launch.onboarding.forms import OTHER_BODIES
+from cms.launch.onboarding.boards.forms import OTHER_BODIES
 from cms.models import User
 from governance.approvals.prior_approvals.actions import accept_document, add_document
 from governance.core.files.actions import store_file
@@ -134,7 +134,7 @@ def test_the_list_follows_the_site_and_leaves_the_home_page_when_finished(admin)
 
     body = Body.objects.get(name="Health and Wellbeing Board")
     member = {"body": body.pk, "name": "Al Fox", "seat": "councillor", "voting": "on", "valid_from": "2020-01-01"}
-    admin.post(reverse("onboarding:add-person"), member)
+    admin.post(reverse("appointments:add-person"), member)
     User.objects.create_user("mo@example.org").groups.add(Group.objects.get(name="Monitoring officer"))
     assert "monitoring_officer" in steps_to_do(admin)
     call_command("appoint", "mo@example.org", "--post", "monitoring_officer")

@@ -5,8 +5,9 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
+from cms.launch.starter_pages import actions
 from cms.models import SiteSettings
-from cms.starter import actions, files
+from cms.starter import files
 from cms.starter.files import StarterFile
 from localoffer.models import GuidePage, OfferSettings, SchoolTerm
 from search.crisis.local_contacts import LOCAL_CONTACTS, get_missing_slugs

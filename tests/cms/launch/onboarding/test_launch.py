@@ -7,8 +7,7 @@ from django.core import mail
 from django.urls import reverse
 from wagtail.models import PageViewRestriction
 
-from cms.launch.onboarding.actions.officers import appoint_officer, end_appointment
-from cms.launch.onboarding.actions.people import NewPerson
+from cms.appointments.actions import NewPerson, appoint_officer, end_appointment
 from cms.launch.onboarding.questions import search_common_questions
 from cms.links.reachability import find_unreachable_pages
 from cms.models import StandardPage, User
@@ -100,23 +99,23 @@ def test_upgrade_adds_higher_education_but_no_deleted_requirement():
 
 
 def test_no_statutory_post_is_preselected(admin):
-    assert admin.get(reverse("onboarding:officers")).context["form"]["post"].value() is None
+    assert admin.get(reverse("appointments:officers")).context["form"]["post"].value() is None
 
 
 def test_officer_is_appointed_ended_and_reinstated(admin, django_capture_on_commit_callbacks):
     superuser = User.objects.get()
-    admin.post(reverse("onboarding:officers"), OFFICER)
+    admin.post(reverse("appointments:officers"), OFFICER)
     appointment = Appointment.objects.get()
     assert LedgerEntry.objects.get(action="appointment.made").actor == f"account:{superuser.pk}"
 
     mail.outbox.clear()
     with django_capture_on_commit_callbacks(execute=True):
-        admin.post(reverse("onboarding:end-appointment"), {"appointment": appointment.pk})
+        admin.post(reverse("appointments:end-appointment"), {"appointment": appointment.pk})
     assert Appointment.objects.get().valid_to
     assert not appointment.person.user.groups.exists()
     assert any("ends on" in email.body for email in mail.outbox)
 
-    admin.post(reverse("onboarding:officers"), OFFICER, follow=True)
+    admin.post(reverse("appointments:officers"), OFFICER, follow=True)
     assert Appointment.objects.filter(valid_to=None).count() == 1
     assert appointment.person.user.groups.get().name == "Monitoring officer"
 

@@ -3,7 +3,6 @@
 from datetime import timedelta
 from hashlib import sha1
 from io import BytesIO
-from pathlib import Path
 from types import SimpleNamespace
 from zipfile import ZipFile
 
@@ -295,7 +294,7 @@ def test_discarding_deletes_the_drafts_files_and_upload(editor_user, settings):
     site_import = publish(draft(editor_user))
     for old_page in site_import.pages.all():
         old_page.page.specific.unpublish()
-    upload = Path(settings.DATA_DIR, stored_copies.FOLDER, f"{site_import.uuid}.zip")
+    upload = site_import.upload_path
     assert upload.exists()
     actions.discard(site_import=site_import, by=editor_user)
     assert not Page.objects.filter(slug="send").exists()

@@ -16,6 +16,7 @@ from cms.launch.site_import import actions, selectors
 from cms.launch.site_import.files.actions import allow_host, attach_documents
 from cms.launch.site_import.files.selectors import get_files_by_host, get_unattached
 from cms.launch.site_import.sources.addresses import get_host
+from cms.launch.starter_pages.actions import add_drafts, publish_untouched
 from cms.models import HomePage, User
 from cms.models.approval import turn_on_approval
 from cms.starter import actions as starter_actions
@@ -50,8 +51,8 @@ def other():
 @pytest.fixture
 def guide(db, monkeypatch):
     monkeypatch.setattr(starter_files, "read_files", lambda: [GUIDE])
-    starter_actions.add_drafts([GUIDE])
-    starter_actions.publish_untouched(get_progress().pages)
+    add_drafts([GUIDE])
+    publish_untouched(get_progress().pages)
     return get_progress().pages[0].page.specific
 
 

@@ -13,9 +13,9 @@ from wagtail.models import GroupPagePermission, Page, Site
 
 from cms.launch.site_import import actions
 from cms.launch.site_import.extraction.content import extract_content
+from cms.launch.starter_pages.actions import add_drafts
 from cms.models import HomePage, SiteSettings, User
 from cms.models.settings_form import SiteSettingsForm
-from cms.starter.actions import add_drafts
 from cms.starter.files import read_files
 from localoffer.models import GuidePage, GuideTerm
 

@@ -8,8 +8,8 @@ from wagtail.models import PageViewRestriction, ReferenceIndex
 
 from cms.launch.site_import.progress import Progress
 from cms.launch.site_import.reading import describe_pages
+from cms.launch.starter_pages.actions import add_drafts, publish_untouched
 from cms.models import OldPage, SiteImport, StandardPage
-from cms.starter.actions import add_drafts, publish_untouched
 from cms.starter.files import read_files
 from cms.starter.selectors import get_progress
 from localoffer.models import GuidePage, Term

@@ -86,7 +86,7 @@ def test_both_appointment_forms_tell_the_administrator(
     post = {"post": "vice_chair", "valid_from": timezone.localdate()}
     with django_capture_on_commit_callbacks(execute=True):
         clerk.post(reverse("governance_admin:appointment-new", args=[cast.board.pk]), post | {"person": successor.pk})
-        clerk.post(reverse("onboarding:add-person"), post | {"body": cast.board.pk, "name": "Noor Vice"})
+        clerk.post(reverse("appointments:add-person"), post | {"body": cast.board.pk, "name": "Noor Vice"})
 
     assert [email.subject for email in filter_administrators_emails(mailoutbox)] == [
         "Signpost access needed for Sam Next",

@@ -1,4 +1,4 @@
-"""The set-up screens that create boards and appoint people."""
+"""The screens that add members and officers."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -9,18 +9,16 @@ from django.urls import reverse, reverse_lazy
 from wagtail.admin import messages
 
 from cms.accounts import emails
-from cms.launch.onboarding import permissions
-from cms.launch.onboarding.actions.boards import create_boards
-from cms.launch.onboarding.actions.officers import appoint_officer, end_appointment, get_current_appointments
-from cms.launch.onboarding.actions.people import NewPerson, add_people
-from cms.launch.onboarding.forms import AddPersonForm, BoardsForm, EndAppointmentForm, OfficerForm, PastePeopleForm
+from cms.appointments import permissions
+from cms.appointments.actions import NewPerson, add_people, appoint_officer, end_appointment, get_current_appointments
+from cms.appointments.forms import AddPersonForm, EndAppointmentForm, OfficerForm, PastePeopleForm
 from cms.models import User
 from governance.bodies.admin.access import report_access_problems
 from governance.core.permissions import PERMISSION
 from signpost.screens.action_view import ActionView, Crumb
 
 
-class SetUpView(ActionView):
+class AccountActionView(ActionView):
     """The actor is an account, because a new site has no people yet. Each action says who can run it."""
 
     header_icon = "cog"
@@ -29,7 +27,7 @@ class SetUpView(ActionView):
         return self.request.user.has_perm(PERMISSION)
 
 
-class InvitingView(SetUpView):
+class InvitingView(AccountActionView):
     """A screen whose action may create accounts, which are then invited."""
 
     def save(self, form: Any) -> list[User]:
@@ -53,22 +51,8 @@ class InvitingView(SetUpView):
         return self.success_message
 
 
-class BoardsView(InvitingView):
-    template_name = "wagtailadmin/onboarding/boards.html"
-    page_title = "Set up boards and approval route"
-    form_class = BoardsForm
-    success_message = "The boards and the approval route have been created."
-    success_url = reverse_lazy("onboarding:launch")
-
-    def get_blocking_errors(self) -> list[str]:
-        return permissions.validate_board_set_up(self.by)
-
-    def save(self, form: BoardsForm) -> list[User]:
-        return create_boards(boards=form.get_boards(), valid_from=form.cleaned_data["valid_from"], user=self.by)
-
-
 class AddPersonView(InvitingView):
-    template_name = "wagtailadmin/onboarding/people.html"
+    template_name = "wagtailadmin/appointments/people.html"
     page_title = "Add member or officer"
     form_class: type[Any] = AddPersonForm
     success_message = "Members and officers updated."
@@ -104,7 +88,7 @@ class PastePeopleView(AddPersonView):
 
 
 class OfficersView(InvitingView):
-    template_name = "wagtailadmin/onboarding/officers.html"
+    template_name = "wagtailadmin/appointments/officers.html"
     page_title = "Statutory officers"
     button = "Appoint officer"
     form_class = OfficerForm
@@ -122,7 +106,7 @@ class OfficersView(InvitingView):
         return appoint_officer(details=NewPerson(**form.cleaned_data), user=self.by)
 
 
-class EndAppointmentView(SetUpView):
+class EndAppointmentView(AccountActionView):
     http_method_names = ["post"]
     page_title = "End appointment"
     form_class = EndAppointmentForm

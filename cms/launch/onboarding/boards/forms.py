@@ -1,4 +1,4 @@
-"""Forms for setting up the boards and adding people."""
+"""The form for setting up the boards."""
 
 from dataclasses import replace
 from typing import Any
@@ -6,60 +6,14 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from cms.launch.onboarding.actions.boards import CALL_IN_DAYS, NewBoard
-from cms.launch.onboarding.actions.people import NewPerson
-from cms.launch.onboarding.fields import SEATS, PeopleField, PersonForm, SeatQuestionsMixin
-from governance.models import COUNCIL_WIDE, Appointment, Body, LegalKind, Post, Seat
+from cms.appointments.actions import NewPerson
+from cms.appointments.forms import SEATS, PeopleField, SeatQuestionsMixin, email_field, name_field
+from cms.launch.onboarding.boards.actions import CALL_IN_DAYS, NewBoard
+from governance.models import Body, LegalKind, Post, Seat
 from governance.ui.fields import DayInput
 
 BOARDS = {"partnership": "Partnership Board", "health": "Health and Wellbeing Board"}
 OTHER_BODIES = {"scrutiny": LegalKind.SCRUTINY, "cabinet": LegalKind.INDIVIDUAL_MEMBER}
-
-
-class BodyForm(forms.Form):
-    required_css_class = "required"
-    field_order = ["body"]
-
-    body = forms.ModelChoiceField(Body.objects.all(), label="Committee or board")
-    valid_from = forms.DateField(label="Start date", widget=DayInput(), initial=timezone.localdate)
-
-
-class AddPersonForm(BodyForm, PersonForm):
-    pass
-
-
-class PastePeopleForm(SeatQuestionsMixin, BodyForm):
-    intro = "If a line needs checking, your list stays here until you have settled it."
-
-    people = PeopleField(label="Members and officers")
-
-
-def _name_field() -> forms.CharField:
-    return forms.CharField(label="Name", max_length=150)
-
-
-def _email_field() -> forms.EmailField:
-    return forms.EmailField(label="Email address", max_length=254)
-
-
-class OfficerForm(forms.Form):
-    required_css_class = "required"
-    intro = (
-        "These officers can read private records, so check the email address. Someone with no account is sent an "
-        "invitation. The appointment is recorded in the audit trail and emailed to the monitoring officer."
-    )
-
-    name = _name_field()
-    email = _email_field()
-    post = forms.ChoiceField(
-        choices=[(post.value, post.label) for post in COUNCIL_WIDE],
-        error_messages={"required": "Select a post."},
-        widget=forms.RadioSelect,
-    )
-
-
-class EndAppointmentForm(forms.Form):
-    appointment = forms.ModelChoiceField(Appointment.objects.filter(body=None, valid_to=None), widget=forms.HiddenInput)
 
 
 def _quorum_field() -> forms.IntegerField:
@@ -89,10 +43,10 @@ class BoardsForm(SeatQuestionsMixin):
         initial=timezone.localdate,
         help_text="Use an earlier date if you will record past meetings.",
     )
-    lead_name = _name_field()
-    lead_email = _email_field()
-    clerk_name = _name_field()
-    clerk_email = _email_field()
+    lead_name = name_field()
+    lead_email = email_field()
+    clerk_name = name_field()
+    clerk_email = email_field()
 
     partnership_name = forms.CharField(label="Board name", max_length=200, initial="SEND Partnership Board")
     partnership_record = _record_field()

@@ -1,23 +1,26 @@
-"""Add members and officers to a body, with their accounts."""
+"""Add members and officers with their accounts, and make and end the council-wide appointments."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, timedelta
 
 from django.contrib.auth.models import Group
+from django.db.models import QuerySet
+from django.utils import timezone
 
 from cms.accounts.actions import sync_email_address
 from cms.accounts.audit import log_event, record_invitation, track_changes
-from cms.accounts.monitoring import combine_emails
+from cms.accounts.monitoring import combine_emails, notify
 from cms.accounts.permissions import SET_UP, can_change_roles
-from cms.launch.onboarding.permissions import get_actor
+from cms.appointments.permissions import get_actor, validate_appointing_officers
 from cms.models import User
-from governance.bodies.access import get_role
+from governance.bodies.access import ROLES, get_role
 from governance.bodies.actions import appointments, memberships, registers
 from governance.core.ledger import chain
-from governance.core.ledger.actors import Actor
-from governance.exceptions import ActionError
-from governance.models import Body, Person, Post, Seat
+from governance.core.ledger.actors import Account, Actor
+from governance.exceptions import ActionError, raise_if_errors
+from governance.models import Appointment, Body, Person, Post, Seat
+from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
 
@@ -130,3 +133,41 @@ def _get_or_create_person(details: NewPerson, account: User | None, *, by: Actor
     person = matches[0] if matches else Person(name=details.name, organisation=details.organisation)
     person.user = account
     return registers.save_record(row=person, by=by)
+
+
+def get_current_appointments() -> QuerySet[Appointment]:
+    council_wide = Appointment.objects.filter(body=None).select_related("person__user")
+    return council_wide.exclude(valid_to__lt=timezone.localdate())
+
+
+def appoint_officer(*, details: NewPerson, user: User) -> list[User]:
+    """Give someone the post and its role, and return their account if it is new. Raises ActionError."""
+    by = Account(user.pk)
+    with chain.write_transaction(), combine_emails():
+        raise_if_errors(validate_appointing_officers(user))
+        account, is_new = get_or_create_account(details, user=user)
+        if account == user:
+            raise ActionError([ErrorDetail("You cannot appoint yourself.", code="self_appointment")])
+        if account is None or not account.is_active:
+            message = "This account is deactivated. Reactivate it in Settings > Users first."
+            raise ActionError([ErrorDetail(message, code="account_inactive")])
+        person = registers.get_or_create_person(user=account, by=by)
+
+        starts_on = timezone.localdate()
+        if person.appointments.filter(post=details.post, valid_to=starts_on).exists():
+            starts_on += timedelta(days=1)  # continue an appointment that was ended by mistake today
+        appointments.appoint(person=person, body=None, post=Post(details.post), valid_from=starts_on, by=by)
+    return [account] if is_new else []
+
+
+def end_appointment(*, appointment: Appointment, user: User) -> None:
+    """End the post and remove its role, because the post itself lasts until midnight. Raises ActionError."""
+    last_day = max(timezone.localdate(), appointment.valid_from)
+    post = Post(appointment.post)
+    with chain.write_transaction(), combine_emails():
+        raise_if_errors(validate_appointing_officers(user))
+        appointments.end(dated=appointment, on=last_day, by=Account(user.pk))
+        if account := appointment.person.user:
+            notify(account, f"Appointment as {post.label.lower()} ends on {format_date(last_day)}", by=user)
+            with track_changes(account, by=user):
+                account.groups.remove(Group.objects.get(name=ROLES[post]))

@@ -1,4 +1,4 @@
-"""One person's details, typed into a form or pasted as rows from a spreadsheet."""
+"""Forms for people's details, typed in or pasted as rows from a spreadsheet."""
 
 import hashlib
 import io
@@ -8,11 +8,13 @@ from dataclasses import replace
 from typing import Any
 
 from django import forms
+from django.utils import timezone
 from django.utils.text import capfirst
 
-from cms.launch.onboarding.actions.people import NewPerson
+from cms.appointments.actions import NewPerson
 from governance.bodies.access import ROLES
-from governance.models import COUNCIL_WIDE, Seat
+from governance.models import COUNCIL_WIDE, Appointment, Body, Seat
+from governance.ui.fields import DayInput
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.tables.cells import CONTROL_CHARACTER, is_error_value, normalise_text
 from signpost.tables.headings import normalise_heading
@@ -187,3 +189,49 @@ def _describe_errors(form: PersonForm, row: Row) -> list[str]:
 
 def _list_labels(choices: Iterable[tuple[str, str]]) -> str:
     return ", ".join(label for _, label in choices)
+
+
+class BodyForm(forms.Form):
+    required_css_class = "required"
+    field_order = ["body"]
+
+    body = forms.ModelChoiceField(Body.objects.all(), label="Committee or board")
+    valid_from = forms.DateField(label="Start date", widget=DayInput(), initial=timezone.localdate)
+
+
+class AddPersonForm(BodyForm, PersonForm):
+    pass
+
+
+class PastePeopleForm(SeatQuestionsMixin, BodyForm):
+    intro = "If a line needs checking, your list stays here until you have settled it."
+
+    people = PeopleField(label="Members and officers")
+
+
+def name_field() -> forms.CharField:
+    return forms.CharField(label="Name", max_length=150)
+
+
+def email_field() -> forms.EmailField:
+    return forms.EmailField(label="Email address", max_length=254)
+
+
+class OfficerForm(forms.Form):
+    required_css_class = "required"
+    intro = (
+        "These officers can read private records, so check the email address. Someone with no account is sent an "
+        "invitation. The appointment is recorded in the audit trail and emailed to the monitoring officer."
+    )
+
+    name = name_field()
+    email = email_field()
+    post = forms.ChoiceField(
+        choices=[(post.value, post.label) for post in COUNCIL_WIDE],
+        error_messages={"required": "Select a post."},
+        widget=forms.RadioSelect,
+    )
+
+
+class EndAppointmentForm(forms.Form):
+    appointment = forms.ModelChoiceField(Appointment.objects.filter(body=None, valid_to=None), widget=forms.HiddenInput)

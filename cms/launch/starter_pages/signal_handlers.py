@@ -1,4 +1,4 @@
-"""Add links and review dates when starter pages are published, from whichever screen."""
+"""Link to “Start here” and the language help page when they are published, from whichever screen."""
 
 from typing import Any
 
@@ -6,18 +6,11 @@ from wagtail.signals import page_published
 
 from cms.models import FooterSettings, HomePage, StandardPage, StarterRecord
 from cms.starter.files import LANGUAGE_HELP, START_HERE
-from cms.starter.review_dates import set_review_date
 from cms.starter.selectors import get_progress
-from localoffer.models import GuidePage
 
 
 def connect() -> None:
     page_published.connect(_link_page, sender=StandardPage)
-    page_published.connect(_set_review_date, sender=GuidePage)
-
-
-def _set_review_date(instance: GuidePage, **kwargs: Any) -> None:
-    set_review_date(instance)
 
 
 def _link_page(instance: StandardPage, **kwargs: Any) -> None:

@@ -5,7 +5,7 @@ from django.core import mail
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from cms.launch.onboarding.fields import PeopleField
+from cms.appointments.forms import PeopleField
 from cms.models import User
 from governance.bodies.actions import registers
 from governance.core.ledger.actors import Command

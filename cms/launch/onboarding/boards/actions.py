@@ -7,7 +7,7 @@ from typing import Any
 
 from cms.accounts.monitoring import combine_emails
 from cms.accounts.permissions import SET_UP
-from cms.launch.onboarding.actions.people import NewPerson, add_people
+from cms.appointments.actions import NewPerson, add_people
 from cms.launch.onboarding.permissions import validate_board_set_up
 from cms.models import User
 from governance.approvals.actions.default_route import create_default_route

@@ -1,0 +1,1 @@
+"""Add members and officers to boards, and appoint the statutory officers, with an account for each."""

@@ -1,1 +1,0 @@
-"""Actions that create a new site's boards and people."""

@@ -1,0 +1,1 @@
+"""One form that creates the usual boards."""
