@@ -56,7 +56,7 @@ class AddPersonView(InvitingView):
     page_title = "Add member or officer"
     form_class: type[Any] = AddPersonForm
     success_message = "Members and officers updated."
-    other = ("Paste a list instead", reverse_lazy("onboarding:paste-people"))
+    other = ("Paste a list instead", reverse_lazy("appointments:paste-people"))
 
     def get_blocking_errors(self) -> list[str]:
         return permissions.validate_adding_people(self.by)
@@ -81,7 +81,7 @@ class AddPersonView(InvitingView):
 class PastePeopleView(AddPersonView):
     page_title = "Add members and officers"
     form_class = PastePeopleForm
-    other = ("Add one person instead", reverse_lazy("onboarding:add-person"))
+    other = ("Add one person instead", reverse_lazy("appointments:add-person"))
 
     def get_people(self, form: Any) -> Sequence[NewPerson]:
         return list(form.cleaned_data["people"])
@@ -93,7 +93,7 @@ class OfficersView(InvitingView):
     button = "Appoint officer"
     form_class = OfficerForm
     success_message = "The officer has been appointed."
-    success_url = reverse_lazy("onboarding:officers")
+    success_url = reverse_lazy("appointments:officers")
 
     def get_blocking_errors(self) -> list[str]:
         return permissions.validate_appointing_officers(self.by)
@@ -116,7 +116,7 @@ class EndAppointmentView(AccountActionView):
     )
 
     def get_crumbs(self) -> list[Crumb]:
-        return [(OfficersView.page_title, reverse("onboarding:officers"))]
+        return [(OfficersView.page_title, reverse("appointments:officers"))]
 
     def run(self, **values: Any) -> None:
         end_appointment(**values, user=self.by)

@@ -95,7 +95,7 @@ def _choose(url: str, entries: list[_Entry]) -> Redirect | None:
 
 
 def _allow_for_lost_capitals(wanted: OldUrl, entries: list[_Entry]) -> OldUrl:
-    """Lower the case of each value that is stored only in lower case, as release 4's imports stored them all."""
+    """Lower the case of each value that is stored only in lower case, because some imported redirects lost their capitals."""
     spellings = defaultdict(set)
     for old, _ in entries:
         for name, value in old.parameters:

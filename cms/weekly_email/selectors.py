@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from django.db.models import F, Q
+from wagtail import hooks
 
 from cms.accounts.post_holders.selectors import get_leavers, match_left
 from cms.models import User, WeeklyEmailPreference
@@ -17,6 +18,8 @@ from signpost.home.tasks import Group, TaskRow, get_tasks
 
 # Two weeks, so that an email comes about a week before a deadline, or earlier.
 NOTICE = timedelta(days=14)
+# Each function takes an account, and changes the list of its tasks.
+CHANGE_TASKS_HOOK = "construct_weekly_email_tasks"
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,5 +74,8 @@ def list_due_tasks(recipient: Recipient, today: date) -> list[TaskRow]:
     if recipient.person and not (user and can_own_actions(user)):
         tasks += own_actions.get_tasks_without_account(recipient.person)
     tasks = [task for task in tasks if task.get_group(today) != Group.HOUSEKEEPING]
+    if user:
+        for change_tasks in hooks.get_hooks(CHANGE_TASKS_HOOK):
+            change_tasks(user, tasks)
     is_any_due = any(task.due_on is None or task.due_on <= today + NOTICE for task in tasks)
     return tasks if is_any_due else []

@@ -47,7 +47,7 @@ class TaskRow:
     since: date | None = None
     # Tasks with the same title share a line. Set this to name the line if their titles differ.
     kind: str = ""
-    # The set-up list has the same step, and replaces this task on the home page until it is finished.
+    # The set-up list has the same step, and replaces this task on the home page and in the weekly email until it is finished.
     is_set_up_step: bool = False
 
     def is_late(self, today: date) -> bool:

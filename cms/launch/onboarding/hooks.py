@@ -8,12 +8,14 @@ from cms.launch.onboarding import completion, panels, views
 from cms.launch.onboarding.boards.views import BoardsView
 from cms.launch.onboarding.council.views import CouncilView
 from cms.launch.onboarding.permissions import can_finish_list
+from cms.weekly_email.selectors import CHANGE_TASKS_HOOK
 from signpost import features
 
 site.settings_menu.add(views.TITLE, "onboarding:launch", icon="tasks", order=1, shown_if=can_finish_list)
 
 # After the panel of tasks has been added.
 hooks.register("construct_homepage_panels", panels.add_panels, order=100)
+hooks.register(CHANGE_TASKS_HOOK, panels.replace_emailed_tasks)
 hooks.register("register_log_actions", completion.register_log_actions)
 
 _SET_UP_URLS = [

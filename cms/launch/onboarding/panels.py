@@ -1,14 +1,15 @@
-"""The way to the set-up list from the admin home page."""
+"""Lead to the set-up list from the admin home page and the weekly email, in place of the tasks that it repeats."""
 
 from typing import Any
 
+from django.urls import reverse
 from wagtail.admin.ui.components import Component
 
 from cms.accounts.permissions import is_new_site
 from cms.launch.onboarding import completion
 from cms.launch.onboarding.council.selectors import get_council_step
 from cms.launch.onboarding.permissions import can_finish_list, is_lead_officer
-from signpost.home.tasks import TasksPanel
+from signpost.home.tasks import Group, TaskRow, TasksPanel
 
 
 class SetUpPanel(Component):
@@ -23,13 +24,27 @@ class SetUpPanel(Component):
 
 
 def add_panels(request: Any, panels: list[Component]) -> None:
-    """Show the list until it is finished, in place of the tasks that it repeats."""
     if not _is_setting_up(request.user):
         return
     panels.append(SetUpPanel())
     for panel in panels:
         if isinstance(panel, TasksPanel):
             panel.rows = [row for row in panel.rows if not row.is_set_up_step]
+
+
+def replace_emailed_tasks(user: Any, tasks: list[TaskRow]) -> None:
+    """An email has no panel, so one task stands for them. It names any that are urgent or late, such as helplines."""
+    steps = [task for task in tasks if task.is_set_up_step]
+    if not steps or not _is_setting_up(user):
+        return
+    pressing = [step.title for step in steps if step.group in (Group.URGENT, Group.LATE)]
+    group = Group.URGENT if pressing else Group.DUE_SOON
+    context = "; ".join(pressing)
+    url = reverse("onboarding:launch")
+    tasks[:] = [task for task in tasks if not task.is_set_up_step]
+    tasks.append(
+        TaskRow(group, "Finish setting up your site", context, "Open the set-up list", url, can_email_context=True)
+    )
 
 
 def _is_setting_up(user: Any) -> bool:

@@ -4,11 +4,11 @@ from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
 
-from django.urls import reverse
 from django.utils import timezone
 
 from governance.documents.selectors import DocumentOverview, get_document_overview
-from governance.models import Consultation, Decision, Edition, Paper
+from governance.models import Edition
+from governance.overview.editions.public.presenters import map_snapshot_urls
 from governance.states import EditionState
 from governance.ui.public.cache import cache_as_public
 
@@ -73,16 +73,8 @@ def _find_url(edition: Edition, overview: DocumentOverview) -> str:
 
 
 def _find_draft_url(edition: Edition) -> str:
-    """Return the page with the newest public snapshot. If several show it, the last here has the least else on it."""
-    papers = Paper.objects.public().filter(pin__edition=edition)
-    consultations = Consultation.objects.public().filter(edition=edition)
-    decisions = Decision.objects.open().exclude_replaced().exclude_voided().filter(pin__edition=edition)
-    shown = [
-        *((paper, reverse("governance:paper", args=[paper.meeting_id, paper.number])) for paper in papers),
-        *((consultation, consultation.get_absolute_url()) for consultation in consultations),
-        *((decision, reverse("governance:decision-text", args=[decision.pk])) for decision in decisions),
-    ]
-    urls = {row.pin_id: url for row, url in shown if not row.is_withheld}
+    """Return the page with the newest public snapshot."""
+    urls = map_snapshot_urls([edition], consulted_on=[edition])
     for pin in edition.pins.filter(pk__in=urls).order_by("-pinned_at", "-pk"):
         if not pin.is_withheld:
             return urls[pin.pk]

@@ -16,12 +16,12 @@ pytestmark = pytest.mark.usefixtures("send_email_without_a_commit")
 
 
 def add(client, body, **data):
-    return client.post(reverse("onboarding:add-person"), {"body": body.pk, "valid_from": "2020-01-01", **data})
+    return client.post(reverse("appointments:add-person"), {"body": body.pk, "valid_from": "2020-01-01", **data})
 
 
 def paste(client, body, text):
     data = {"body": body.pk, "valid_from": "2020-01-01", "people": text}
-    return client.post(reverse("onboarding:paste-people"), data)
+    return client.post(reverse("appointments:paste-people"), data)
 
 
 def test_one_form_adds_a_seat_a_post_and_an_account(admin, board):
@@ -36,7 +36,7 @@ def test_one_form_adds_a_seat_a_post_and_an_account(admin, board):
 
 def test_a_clerk_pastes_a_list_from_the_board_page(clerk, board):
     page = clerk.get(reverse("governance_bodies_modeladmin_inspect", args=[board.pk]))
-    assert f"{reverse('onboarding:paste-people')}?body={board.pk}" in page.text
+    assert f"{reverse('appointments:paste-people')}?body={board.pk}" in page.text
 
     paste(clerk, board, "Full name\tSeat\tVoting\r\nO'Neil, Jo\tYoung people's representative\tNo\r\n")
 
@@ -113,7 +113,7 @@ def test_pasted_names_are_tidied_and_spreadsheet_errors_are_refused():
 
 
 def test_a_seat_is_offered_for_a_word_that_is_not_one(admin, board):
-    url = reverse("onboarding:paste-people")
+    url = reverse("appointments:paste-people")
     people = "Name,Seat\nAl Fox,Headteacher\nBo Ray,councillor\nCy Lee,Headteacher\nDi May,Police"
     data = {"body": board.pk, "valid_from": "2020-01-01", "people": people}
 

@@ -17,6 +17,7 @@ from cms.models import FooterSettings
 from cms.models.approval import turn_on_approval
 from cms.repairs.safety_advice import correct_safety_advice
 from cms.starter import files, home_tasks, reading_order
+from cms.starter.actions import apply_update
 from cms.starter.files import LANGUAGE_HELP, START_HERE, StarterFile
 from cms.starter.selectors import get_progress
 from localoffer.models import AgePage, GuideIndexPage, GuidePage, Term, TopicIndexPage, TopicPage
@@ -281,7 +282,7 @@ def test_update_does_not_publish_an_editors_draft(signed_in_editor, shipped):
     draft = edit("one", title="Unfinished")
     release_change(shipped)
 
-    actions.apply_update(get("one"), revision_id=str(draft.pk), by=signed_in_editor)
+    apply_update(get("one"), revision_id=str(draft.pk), by=signed_in_editor)
 
     assert get("one").page.title == "one"
     assert "eight weeks" in get("one").page.get_latest_revision_as_object().body

@@ -15,6 +15,7 @@ from wagtail import hooks
 
 from cms.launch.demo.dates import as_of
 from cms.models import User, WeeklyEmailPreference
+from cms.weekly_email.selectors import Recipient, list_due_tasks
 from governance.bodies.actions import memberships, registers
 from governance.core.redaction.actions import withhold
 from governance.meetings.actions import action_items
@@ -133,7 +134,8 @@ def test_an_officer_gets_the_home_pages_tasks_with_their_links(board, remind):
     assert url in remind()[board.chair.user.email].body
 
 
-def test_an_editor_hears_of_overdue_crisis_contacts(editor_user, remind):
+def test_an_editor_hears_of_overdue_crisis_contacts(editor_user, remind, admin_client):
+    finish_list(admin_client)
     bootstrap.set_up_crisis_contacts()
 
     body = remind()[editor_user.email].body
@@ -153,6 +155,22 @@ def test_context_and_housekeeping_are_left_out_by_default(editor_user, remind):
     assert "Ring a family" in body
     assert "Sam Jones" not in body
     assert "Tidy up" not in body
+
+
+def test_the_set_up_list_replaces_its_tasks_until_it_is_finished(editor_user, admin_client):
+    recipient = Recipient("Ed", editor_user.email, editor_user, None)
+    row = TaskRow(Group.URGENT, "Add a mailbox", "", "Open", "/admin/mailbox/", is_set_up_step=True)
+
+    with hooks.register_temporarily(TASKS_HOOK, lambda user: [row]):
+        before = {task.title: task for task in list_due_tasks(recipient, timezone.localdate())}
+        finish_list(admin_client)
+        after = {task.title for task in list_due_tasks(recipient, timezone.localdate())}
+
+    assert before["Finish setting up your site"].group == Group.URGENT
+    assert "Add a mailbox" in before["Finish setting up your site"].context
+    assert "Add a mailbox" not in before
+    assert "Add a mailbox" in after
+    assert "Finish setting up your site" not in after
 
 
 def test_the_email_and_the_home_page_have_the_same_lines_in_the_same_groups(editor_user, client, remind, admin_client):

@@ -1,6 +1,6 @@
 """Prepare a document for families: the texts that they can read, what the strategy says and what they changed."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 
 from django.urls import reverse
@@ -80,9 +80,19 @@ def _find_latest_drafts(documents: list[Document], pending: list[Edition]) -> di
     drafts = {*pending, *(edition for edition in editions if edition.state in DRAFT_STATES)}
     if not drafts:
         return {}
-    decisions = Decision.objects.open().exclude_replaced().exclude_voided().filter(pin__edition__in=pending)
-    papers = Paper.objects.public().filter(pin__edition__in=pending)
-    consultations = Consultation.objects.public().filter(edition__in=drafts)
+    urls = map_snapshot_urls(pending, consulted_on=drafts)
+    newest = dict(Pin.objects.filter(pk__in=urls).order_by("pinned_at", "pk").values_list("edition__document", "pk"))
+    pins = Pin.objects.in_bulk(newest.values())
+    return {
+        document_id: PublicText(pins[pk], urls[pk]) for document_id, pk in newest.items() if not pins[pk].is_withheld
+    }
+
+
+def map_snapshot_urls(editions: Collection[Edition], *, consulted_on: Collection[Edition]) -> dict[int, str]:
+    """Map snapshot IDs to a public page that shows them: a paper or decision on `editions`, or a consultation."""
+    decisions = Decision.objects.open().exclude_replaced().exclude_voided().filter(pin__edition__in=editions)
+    papers = Paper.objects.public().filter(pin__edition__in=editions)
+    consultations = Consultation.objects.public().filter(edition__in=consulted_on)
     # If several pages show one snapshot, the last here has the least else on it.
     urls = {}
     for paper in papers.order_by("pk"):
@@ -94,11 +104,7 @@ def _find_latest_drafts(documents: list[Document], pending: list[Edition]) -> di
     for decision in decisions.order_by("pk"):
         if not decision.is_withheld:
             urls[decision.pin_id] = reverse("governance:decision-text", args=[decision.pk])
-    newest = dict(Pin.objects.filter(pk__in=urls).order_by("pinned_at", "pk").values_list("edition__document", "pk"))
-    pins = Pin.objects.in_bulk(newest.values())
-    return {
-        document_id: PublicText(pins[pk], urls[pk]) for document_id, pk in newest.items() if not pins[pk].is_withheld
-    }
+    return urls
 
 
 def load_steps(pages: Sequence[DocumentPage]) -> dict[int, tuple[Step, ...]]:
