@@ -12,8 +12,8 @@ from wagtail.models import Page
 from cms.translations.selectors import public_translations
 from governance.models import Decision
 from governance.overview.public import has_content
+from localoffer.listings.selectors import has_waiting_times
 from localoffer.listings.sessions import has_sessions
-from localoffer.listings.waits import has_waiting_times
 from localoffer.models import Service
 from localoffer.places_to_go.selectors import has_places
 from localoffer.schools.selectors import has_schools

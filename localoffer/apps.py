@@ -9,7 +9,7 @@ class LocalOfferConfig(AppConfig):
         from localoffer import signal_handlers
         from localoffer.guides.admin.forms import GuideForm
         from localoffer.models import GuidePage
-        from localoffer.reviews.actions.bounces import undo_abandoned_email
+        from localoffer.reviews.actions.call import undo_abandoned_email
         from localoffer.search import documents, towns
         from localoffer.ui.date_fields import register_date_field
         from search.areas.towns import register_venues

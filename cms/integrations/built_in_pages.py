@@ -7,8 +7,8 @@ from functools import partial
 from django.urls import reverse
 
 from governance.overview.public import has_content
+from localoffer.listings.selectors import has_waiting_times
 from localoffer.listings.sessions import has_sessions
-from localoffer.listings.waits import has_waiting_times
 from localoffer.places_to_go.links import get_places_url
 from localoffer.places_to_go.selectors import has_places
 from localoffer.schools.selectors import has_schools

@@ -10,7 +10,7 @@ from governance.models import Indicator
 from governance.overview.brief.waits import ServiceWait
 from localoffer.lib.values.waits import count_stated_weeks
 from localoffer.listings.presenters.waits import WaitText
-from localoffer.listings.waits import has_clinical_name
+from localoffer.listings.selectors import has_clinical_name
 from localoffer.models import GuidePage, GuideService, Service
 from localoffer.waiting_times import suggestions, timeliness
 from localoffer.waiting_times.presenters import get_waits

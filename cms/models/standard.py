@@ -14,7 +14,7 @@ from wagtail.models.pages import PagePermissionTester
 from cms.models.document_versions import VersionPanel, VersionPermissions, is_hidden
 from cms.models.legal import LegalDetailsBlock
 from governance.models.hiding.reader import current_officer
-from localoffer.feedback.page_names import find_public_page
+from localoffer.feedback.subjects import find_public_page
 from localoffer.models import Service
 from localoffer.privacy.masking import get_text_masker
 from search.crisis.help_page import build_help_page

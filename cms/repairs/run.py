@@ -19,7 +19,7 @@ from cms.repairs import (
     synonyms,
     term_names,
 )
-from localoffer.reviews.actions.date_conflicts import flag_date_conflicts
+from localoffer.reviews.actions.flag import flag_date_conflicts
 
 # In order. Each changes nothing on a new site, or when it is run again.
 _REPAIRS: tuple[Callable[[], object], ...] = (

@@ -35,8 +35,8 @@ from governance.ui.public import glossary
 from localoffer.cards.listings import present_related
 from localoffer.feedback.selectors import get_latest_change
 from localoffer.listings.related import get_listings_for_guide
+from localoffer.listings.selectors import has_waiting_times
 from localoffer.listings.sessions import has_sessions
-from localoffer.listings.waits import has_waiting_times
 from localoffer.places_to_go.links import get_places_url
 from localoffer.places_to_go.selectors import has_places
 from localoffer.reviews.guides.selectors import get_public_check
@@ -47,7 +47,7 @@ from localoffer.search.fragments import render_card, render_choices, render_sess
 from localoffer.shared_contacts.presenters import get_letter_recipient
 from localoffer.shortlist.cookie import MyList, my_list
 from localoffer.taxonomy.listed_pages import get_listed_pages
-from localoffer.topics import availability, young_people
+from localoffer.topics import availability
 from localoffer.topics import selectors as topic_selectors
 from localoffer.waiting_times.guides import add_local_waits
 from search.languages.interpreter import get_interpreter_line
@@ -190,8 +190,8 @@ def environment(**options: Any) -> Environment:
         "has_schools": has_schools,
         "has_waiting_times": has_waiting_times,
         "section_links": topic_selectors.get_filled_sections,
-        "young_people_services": young_people.get_services,
-        "young_people_topics": young_people.get_topics,
+        "young_people_services": topic_selectors.get_young_people_services,
+        "young_people_topics": topic_selectors.get_young_people_topics,
         "key_guides": topic_selectors.get_key_guides,
         "add_local_waits": add_local_waits,
         "letter_recipient": get_letter_recipient,

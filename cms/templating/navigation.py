@@ -16,8 +16,8 @@ from cms.models.footer import default_links
 from cms.news.selectors import find_index
 from governance.documents.pages import GovernedPage
 from governance.overview.public import has_content
+from localoffer.listings.selectors import has_waiting_times
 from localoffer.listings.sessions import has_sessions
-from localoffer.listings.waits import has_waiting_times
 from localoffer.places_to_go.links import get_places_url
 from localoffer.places_to_go.selectors import has_places
 from localoffer.topics.selectors import get_filled_sections

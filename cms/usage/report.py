@@ -9,8 +9,7 @@ from governance.indicators.charts import Panel, Trace, draw
 from governance.indicators.values import Unit
 from localoffer.models import Measure
 from localoffer.usage import selectors
-from localoffer.usage.presenters import present_totals
-from localoffer.usage.selectors import Month, Period, Ranking, Readership
+from localoffer.usage.selectors import Month, Period, Ranking, Readership, present_totals
 from search.unmet_needs.report import MIN_PUBLISHED_COUNT
 from signpost.dates import AcademicYear, format_date
 from signpost.exports.outline import Heading, Image, Outline, Paragraph, Part, Table

@@ -27,9 +27,8 @@ from localoffer.listings.presenters.badges import Badge, build_access_badges, bu
 from localoffer.listings.related import INFORMATION_KINDS
 from localoffer.models import GuidePage, Kind, Schedule, Service
 from localoffer.models.services.choices import PLACE_TO_GO
-from localoffer.schedules.chosen_day import add_key_to_url
 from localoffer.schedules.school_calendar import school_calendar
-from localoffer.schedules.session_keys import SessionKey
+from localoffer.schedules.session_keys import SessionKey, add_key_to_url
 from search import registry
 from search.query import Hit
 from signpost import settable_clock

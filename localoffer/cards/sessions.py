@@ -17,8 +17,7 @@ from localoffer.cards.card import (
 from localoffer.cards.listings import Subject, present_saved_listing
 from localoffer.listings.presenters.badges import build_outing_badges
 from localoffer.listings.sessions import ListingSession
-from localoffer.schedules.chosen_day import add_key_to_url
-from localoffer.schedules.session_keys import SessionKey
+from localoffer.schedules.session_keys import SessionKey, add_key_to_url
 from search.lib.formatting import miles
 from signpost.dates import format_hours, format_weekday_day_month
 

@@ -11,6 +11,7 @@ from django.utils.text import get_text_list
 
 from localoffer.listings.cards import (
     FLAGGED_WARNING,
+    describe_venue,
     format_contact,
     format_cost,
     format_outside_area,
@@ -21,7 +22,6 @@ from localoffer.listings.facets import VenueAccess, get_access_by_venue, get_sch
 from localoffer.listings.pictures import choose_picture
 from localoffer.listings.presenters.schools import present_school
 from localoffer.listings.presenters.text import opening_sentences
-from localoffer.listings.presenters.venue_names import describe_venue
 from localoffer.listings.presenters.waits import present_wait
 from localoffer.listings.presenters.wording import (
     choose_wording,
@@ -43,9 +43,8 @@ from localoffer.models import (
 )
 from localoffer.models.services.availability import Availability
 from localoffer.schedules.calendar_dates import OUT_OF_DATE, is_out_of_date
-from localoffer.schedules.closures import describe_imminent_closures, serialize_closures
 from localoffer.schedules.descriptions import is_upcoming
-from localoffer.schedules.timetable import get_cancellations
+from localoffer.schedules.timetable import describe_imminent_closures, get_cancellations, serialize_closures
 from search.documents import PARTLY_PREFIX
 
 _DIAGNOSES = {

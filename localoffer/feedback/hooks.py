@@ -7,8 +7,7 @@ from wagtail.log_actions import LogActionRegistry
 
 from localoffer.feedback import views
 from localoffer.feedback.admin import home_tasks
-from localoffer.feedback.admin.comment_actions import ACTION_VIEWS
-from localoffer.feedback.admin.comments import CommentViewSet
+from localoffer.feedback.admin.comments import ACTION_VIEWS, CommentViewSet
 from localoffer.feedback.admin.safeguarding import AlertListView
 from localoffer.feedback.safeguarding import READ_DISCLOSURE
 from localoffer.ui import site

@@ -1,14 +1,49 @@
-"""The subject of a comment: a listing, a guide, another page or the whole Local Offer."""
+"""The subject of a comment: a listing, a guide, another page or the whole Local Offer.
+
+A page's name never comes from the URL, because it may be published.
+"""
 
 from dataclasses import dataclass
 
 from django.core import signing
-from django.urls import Resolver404, resolve
+from django.urls import Resolver404, ResolverMatch, resolve
+from wagtail.models import Page
 
-from localoffer.feedback.page_names import find_public_page, name_view
 from localoffer.models import GuidePage, Service
 from localoffer.privacy.masking import get_text_masker
+from signpost.caching.page_tree import filter_public
+from signpost.caching.sites import get_home_page
+from signpost.pages.base import BasePage
 
+VIEW_NAMES = {
+    "localoffer:search": "Search",
+    "localoffer:whats-on": "What’s on",
+    "localoffer:places-to-go": "Places to go",
+    "localoffer:schools": "Find a school or college",
+    "localoffer:waiting-times": "Waiting times",
+    "localoffer:my-list": "My list",
+    "localoffer:print-pack": "Print packs",
+    "localoffer:coverage": "What the Local Offer covers",
+    "localoffer:short-breaks-statement": "Short breaks statement",
+    "you-said-we-did": "You said, we did",
+}
+SECTION_NAMES = {
+    "/local-offer/comments/": "You said, we did",
+    "/local-offer/annual-report/": "Annual reports",
+    "/local-offer/providers/": "Manage your listings",
+    "/local-offer/topics/": "Topics",
+    "/local-offer/glossary/": "Glossary",
+    "/local-offer/young-people/": "Young people",
+    "/strategies/": "Strategies and plans",
+    "/decisions/": "Decisions",
+    "/bodies/": "Committees and boards",
+    "/meetings/": "Meetings",
+    "/forward-plan/": "Forward plan",
+    "/have-your-say/": "Have your say",
+    "/plan/": "Our plan",
+    "/workshops/": "Workshops",
+    "/scrutiny/": "Scrutiny",
+}
 WHOLE_OFFER = "The whole Local Offer"
 MAX_PATH_LENGTH = 500
 SALT = "localoffer.comment-subject"
@@ -85,5 +120,19 @@ def _find_by_path(path: str) -> Subject | None:
         if isinstance(page, GuidePage):
             return Subject(guide=page)
         return Subject(page_name=page.title, page_path=page.get_url() or "/")
-    name, known_path = name_view(match, path)
+    name, known_path = _name_view(match, path)
     return Subject(page_name=name, page_path=known_path) if name else None
+
+
+def find_public_page(path: str) -> Page | None:
+    """Return the public Wagtail page at `path`. Governed pages are excluded because their titles may be unapproved."""
+    pages = filter_public(Page.objects.filter(url_path=get_home_page().url_path + path.lstrip("/")))
+    page = pages.specific().first()
+    return page if isinstance(page, BasePage) else None
+
+
+def _name_view(match: ResolverMatch, path: str) -> tuple[str, str]:
+    """Return the name and path of a known view, or else of its section. Both are empty if neither is known."""
+    if match.view_name in VIEW_NAMES:
+        return VIEW_NAMES[match.view_name], path
+    return next(((name, prefix) for prefix, name in SECTION_NAMES.items() if path.startswith(prefix)), ("", ""))

@@ -5,7 +5,7 @@ from django.shortcuts import get_object_or_404, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
-from localoffer.feedback.actions.submit import submit_comment, withdraw
+from localoffer.feedback.actions import submit_comment, withdraw
 from localoffer.feedback.forms import CommentForm
 from localoffer.feedback.subjects import Subject, get_subject
 from localoffer.lib import antispam

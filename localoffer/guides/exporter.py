@@ -10,7 +10,7 @@ import yaml
 from localoffer.guides.files import UnreadableFileError, export_file, export_path
 from localoffer.imports.actions.run import ImportCounts
 from localoffer.imports.values.text import collapse_whitespace
-from localoffer.lib.guide_body.body_writer import PathOf, write_body
+from localoffer.lib.guide_body import PathOf, write_body
 from localoffer.models import GuidePage
 
 

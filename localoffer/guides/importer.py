@@ -20,7 +20,7 @@ from localoffer.imports.actions.run import ImportCounts
 from localoffer.imports.exceptions import InvalidRowError
 from localoffer.imports.term_mapping import Terms, vocabularies_for
 from localoffer.imports.values.text import collapse_whitespace
-from localoffer.lib.guide_body.body_writer import write_body
+from localoffer.lib.guide_body import write_body
 from localoffer.lib.safe_markdown import validate_markdown
 from localoffer.lib.text import strip_control_characters
 from localoffer.models import GuideIndexPage, GuideKind, GuideLetter, GuidePage, GuideService, GuideTerm, Service

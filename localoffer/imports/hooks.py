@@ -1,7 +1,7 @@
 """Register the screens for imports and their sources."""
 
-from localoffer.imports.admin import home_tasks
-from localoffer.imports.admin.check_times.views import CheckTimesViewSet
+from localoffer.imports.admin import viewset
+from localoffer.imports.admin.check_times import CheckTimesViewSet
 from localoffer.imports.admin.sources import SourceViewSet, TermMappingViewSet
 from localoffer.imports.admin.viewset import ImportViewSet
 from localoffer.ui import site
@@ -10,4 +10,4 @@ from signpost import features
 
 site.local_offer_menu.add_viewset(ImportViewSet("imports"), order=70)
 features.add_viewsets(SourceViewSet(), TermMappingViewSet("words"), CheckTimesViewSet())
-features.add_tasks(SharedTasks(home_tasks.find_tasks), order=90)
+features.add_tasks(SharedTasks(viewset.find_tasks), order=90)

@@ -11,8 +11,14 @@ from typing import IO, Any
 
 from localoffer.imports.exceptions import BrokenRow, check_total_size, describe_error
 from localoffer.imports.feeds.client import FeedClient
-from localoffer.imports.feeds.download import SUMMARIES_WARNING, download_feed, incomplete_warning, is_summary
-from localoffer.imports.feeds.envelope import LIST_KEYS, read_envelope
+from localoffer.imports.feeds.download import (
+    LIST_KEYS,
+    SUMMARIES_WARNING,
+    download_feed,
+    incomplete_warning,
+    is_summary,
+    read_envelope,
+)
 from localoffer.imports.formats import csv_table
 from signpost.inputs import bounded_json, limits
 from signpost.inputs.exceptions import UnreadableInputError

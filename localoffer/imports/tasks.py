@@ -7,8 +7,7 @@ from django.db import transaction
 from django_tasks import task
 
 from localoffer.imports.actions.apply import apply, begin_apply
-from localoffer.imports.actions.plan import is_empty, populate_plan
-from localoffer.imports.actions.refresh import refresh_plan
+from localoffer.imports.actions.plan import is_empty, populate_plan, refresh_plan
 from localoffer.imports.actions.undo import begin_undo, undo
 from localoffer.models import ImportPlan, PlanState
 from signpost.background.tasks import BACKEND, IMPORT_QUEUE, is_pending, is_queue_enabled

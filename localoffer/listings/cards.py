@@ -1,4 +1,4 @@
-"""A listing's cost, times and contact in a few words, for its card and wherever else there is little room."""
+"""A listing's cost, times, venue and contact in a few words, for its card and wherever else there is little room."""
 
 import re
 from collections.abc import Callable, Collection, Iterable
@@ -18,18 +18,27 @@ from localoffer.listings.facets import (
 )
 from localoffer.models import (
     CostOption,
+    Location,
+    LocationType,
     Payer,
     Phone,
     Schedule,
     Service,
     ServiceAtLocation,
 )
-from localoffer.schedules.day_runs import join_day_runs
-from localoffer.schedules.descriptions import describe_pattern, describe_season, future_start, is_upcoming, one_off_day
+from localoffer.schedules.descriptions import (
+    describe_pattern,
+    describe_season,
+    future_start,
+    is_upcoming,
+    join_day_runs,
+    one_off_day,
+)
 from localoffer.schedules.details import get_details, join_costs, list_costs
 from localoffer.schedules.occurrences import last_day
 from localoffer.schedules.session_notes import get_unsure_words
 from search import geography
+from search.areas.addresses import read_street
 from search.areas.current import area
 from signpost.dates import format_date, format_hours, format_weekday_day_month
 
@@ -169,3 +178,25 @@ def format_contact(service: Service, places: Iterable[ServiceAtLocation], mask: 
 def _format_phone(phone: Phone) -> str:
     extension = f" (extension {phone.extension})" if phone.extension else ""
     return f"{'Text' if phone.is_text else 'Call'} {phone.number}{extension}"
+
+
+def describe_venue(location: Location, listing_name: str) -> str:
+    """Return the venue and its neighbourhood or town, such as "Moat House, Wood End".
+
+    A name that repeats the listing's is left out. With neither, return the street, or else the postcode district.
+    A confidential venue has only its district.
+    """
+    if location.location_type == LocationType.VIRTUAL:
+        return ""
+    if location.mask_exact_address or location.location_type == LocationType.POSTAL:
+        return location.label
+
+    # Some sources give the whole address as the name.
+    name = location.name.partition(",")[0].strip()
+    if name.casefold() in listing_name.casefold():
+        name = ""
+    neighbourhood = location.neighbourhood
+    if name.casefold() == neighbourhood.casefold():
+        name = ""
+    known = ", ".join(filter(None, (name, neighbourhood)))
+    return known or read_street(location.address_1) or location.label

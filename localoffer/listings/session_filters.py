@@ -8,8 +8,8 @@ from uuid import UUID
 
 from localoffer.listings.facets import VenueAccess
 from localoffer.listings.loading import load_venue_access
-from localoffer.listings.open_activities import get_open_activities
-from localoffer.listings.presenters.session_prices import SessionPrices
+from localoffer.listings.presenters.prices import SessionPrices
+from localoffer.listings.selectors import get_open_activities
 from localoffer.models import Kind, Location, Reach, Service
 from localoffer.models.services.choices import NO_DIAGNOSIS
 from localoffer.schedules.details import includes_age

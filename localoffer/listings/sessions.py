@@ -13,17 +13,16 @@ from uuid import UUID
 
 from django.db.models import Exists, OuterRef, Prefetch
 
-from localoffer.listings.cards import FLAGGED_WARNING, SCHOOL_DATES, format_contact
+from localoffer.listings.cards import FLAGGED_WARNING, SCHOOL_DATES, describe_venue, format_contact
 from localoffer.listings.facets import VenueAccess
 from localoffer.listings.loading import SUMMARY_FIELDS, load_text_maskers, load_venue_access
-from localoffer.listings.open_activities import LISTED_KINDS, get_open_activities, get_open_listings
 from localoffer.listings.pictures import NO_PICTURE, Picture, choose_picture
 from localoffer.listings.presenters.badges import Badge
-from localoffer.listings.presenters.session_prices import SessionPrices
+from localoffer.listings.presenters.prices import SessionPrices
 from localoffer.listings.presenters.text import first_sentence
-from localoffer.listings.presenters.venue_names import describe_venue
 from localoffer.listings.presenters.waits import WaitText
 from localoffer.listings.presenters.wording import describe_ages, describe_requirements, get_booking
+from localoffer.listings.selectors import LISTED_KINDS, get_open_activities, get_open_listings
 from localoffer.listings.session_filters import NO_FILTERS, SessionFilters, filter_slots
 from localoffer.models import Kind, Location, LocationType, Schedule, Service, ServiceAtLocation, ServiceTerm
 from localoffer.models.services.listing import has_schedule

@@ -22,7 +22,7 @@ from localoffer.models import Service, ServiceSlug
 from localoffer.models.imports import SCHOOLS_SOURCE
 from localoffer.privacy.masking import get_text_masker, masked
 from localoffer.schedules.school_calendar import school_calendar
-from localoffer.shortlist.chosen import present_chosen_date
+from localoffer.shortlist.sessions import present_chosen_date
 from search.backends import get_index_version
 from search.pipeline.parameters import SearchParameters
 from search.pipeline.serializers import hit_as_json

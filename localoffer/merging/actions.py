@@ -9,7 +9,8 @@ from django.db.models import Q
 
 from localoffer.exceptions import ActionError
 from localoffer.listings.edits.undo_log import Changed, Created, Removed, parse_values, serialize_values
-from localoffer.merging.matching import (
+from localoffer.merging.plan import (
+    MergePlan,
     get_confidential_venues,
     get_match_key,
     get_rows,
@@ -17,7 +18,6 @@ from localoffer.merging.matching import (
     is_same_session,
     shows_confidential_address,
 )
-from localoffer.merging.plan import MergePlan
 from localoffer.models import (
     CalendarFeed,
     Contact,

@@ -1,10 +1,16 @@
 """Models for the directory, based on Open Referral UK 3.0, and for its pages."""
 
-from localoffer.models.browse.ages import AgePage
 from localoffer.models.browse.glossary import GlossaryEntry, GlossaryPage
 from localoffer.models.browse.promotions import PromotedResult
-from localoffer.models.browse.topics import KeyGuide, KeyService, TopicIndexPage, TopicPage, YoungPeoplePage
-from localoffer.models.browse.young_people import YoungPeopleTopicPage
+from localoffer.models.browse.topics import (
+    AgePage,
+    KeyGuide,
+    KeyService,
+    TopicIndexPage,
+    TopicPage,
+    YoungPeoplePage,
+    YoungPeopleTopicPage,
+)
 from localoffer.models.calendars import CalendarFeed
 from localoffer.models.feedback import Comment, CommentState, Ground, PaperRequest, SafeguardingAlert, Theme
 from localoffer.models.imports import (

@@ -10,7 +10,7 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from wagtail.blocks import StreamValue
 
-from localoffer.lib.guide_body.value import GuideBody, GuideBodyConverter
+from localoffer.lib.guide_body import GuideBody, GuideBodyConverter
 from localoffer.lib.markdown_blocks import MarkdownConverter
 from localoffer.lib.old_urls import parse_old_url
 from signpost.blocks import ContentField

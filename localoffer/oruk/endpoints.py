@@ -15,8 +15,8 @@ from localoffer.listings.loading import load_with_content
 from localoffer.models import Organization, Service, ServiceAtLocation
 from localoffer.models.services.listing import get_organization_masking_prefetches
 from localoffer.oruk.last_modified import changed_since, format_utc, last_changes
-from localoffer.oruk.pagination import ResultSet
 from localoffer.oruk.parameters import Parameters
+from localoffer.oruk.responses import ResultSet
 from localoffer.oruk.selectors import (
     at_times,
     has_every_word,

@@ -1,6 +1,8 @@
-"""JSON responses for the API, with CORS, conditional requests and error messages."""
+"""JSON responses for the API, with pages or NDJSON, CORS, conditional requests and error messages."""
 
-from collections.abc import Callable
+import json
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
 from functools import wraps
 from typing import Any
 
@@ -11,8 +13,8 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import conditional_page
 
 from localoffer.oruk.last_modified import latest_change
-from localoffer.oruk.pagination import ResultSet, paginate, stream_ndjson
 from localoffer.oruk.parameters import NDJSON, InvalidParameterError, Parameters, parse_parameters
+from signpost.transactions import batched
 
 Values = dict[str, Any]
 View = Callable[..., HttpResponseBase]
@@ -24,6 +26,15 @@ PREFLIGHT = {
     "Access-Control-Allow-Headers": "Accept, Cache-Control, If-Modified-Since, If-None-Match",
     "Access-Control-Max-Age": "86400",
 }
+STREAM_BATCH_SIZE = 100  # items held in memory while streaming
+
+
+@dataclass(frozen=True, slots=True)
+class ResultSet:
+    """Lazy results: the keys of all of them in order, and a function that serialises some."""
+
+    keys: Sequence[Any]
+    serialize: Callable[[Sequence[Any]], Sequence[Values]]
 
 
 def endpoint(view: View) -> View:
@@ -64,9 +75,9 @@ def list_view(find: Callable[[Parameters], ResultSet]) -> View:
         if params.format == NDJSON:
             headers = _cache_headers(is_stream=True)
             return StreamingHttpResponse(
-                stream_ndjson(find(params)), content_type="application/x-ndjson", headers=headers
+                _stream_ndjson(find(params)), content_type="application/x-ndjson", headers=headers
             )
-        return json_response(paginate(find(params), params), headers=_cache_headers())
+        return json_response(_paginate(find(params), params), headers=_cache_headers())
 
     return view
 
@@ -94,3 +105,29 @@ def _cache_headers(*, is_stream: bool = False) -> dict[str, str]:
         if is_stream:
             headers["ETag"] = f'W/"{moment.timestamp():.6f}"'
     return headers
+
+
+def _paginate(listed: ResultSet, parameters: Parameters) -> Values:
+    """Return the requested page. A page past the end is empty but has correct totals."""
+    total = len(listed.keys)
+    everything = parameters.minimal and not parameters.is_paged
+    per_page = max(total, 1) if everything else parameters.per_page
+    pages = max(-(-total // per_page), 1)
+    first = (parameters.page - 1) * per_page
+    contents = listed.serialize(listed.keys[first : first + per_page]) if first < total else []
+    return {
+        "total_items": total,
+        "total_pages": pages,
+        "page_number": parameters.page,
+        "size": len(contents),
+        "first_page": parameters.page == 1,
+        "last_page": parameters.page >= pages,
+        "empty": not contents,
+        "contents": contents,
+    }
+
+
+def _stream_ndjson(listed: ResultSet) -> Iterator[str]:
+    for keys in batched(listed.keys, STREAM_BATCH_SIZE):
+        for value in listed.serialize(keys):
+            yield json.dumps(value, ensure_ascii=False) + "\n"

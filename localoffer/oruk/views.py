@@ -9,9 +9,8 @@ from django.urls import reverse
 
 from localoffer.models.services.merge import get_current_listing_id
 from localoffer.oruk import endpoints
-from localoffer.oruk.openapi import build_openapi_document, build_root_document
+from localoffer.oruk.openapi import build_openapi_document, build_root_document, send_schema
 from localoffer.oruk.responses import endpoint, error_response, json_response, object_response
-from localoffer.oruk.send_schema import send_schema
 from localoffer.taxonomy.identifiers import Taxonomies
 
 

@@ -5,7 +5,7 @@ from django.utils.html import format_html
 from django.utils.safestring import SafeString
 from wagtail import hooks
 
-from localoffer.overview import dashboard, home_tasks
+from localoffer.overview import dashboard
 from localoffer.ui import site
 from localoffer.ui.home_tasks import SharedTasks
 from localoffer.ui.saved_filters import SavedViewViewSet
@@ -24,10 +24,10 @@ site.directory_settings_menu.show_as(
 
 hooks.register("construct_homepage_panels", dashboard.add_work_panel)
 features.add_tasks(
-    SharedTasks(home_tasks.find_crisis_contact_tasks, shown_if=has_permission("search.change_crisiscontact")), order=20
+    SharedTasks(dashboard.find_crisis_contact_tasks, shown_if=has_permission("search.change_crisiscontact")), order=20
 )
-features.add_tasks(SharedTasks(home_tasks.find_moved_page_tasks), order=50)
-features.add_tasks(SharedTasks(home_tasks.find_role_tasks), order=70)
+features.add_tasks(SharedTasks(dashboard.find_moved_page_tasks), order=50)
+features.add_tasks(SharedTasks(dashboard.find_role_tasks), order=70)
 
 features.add_viewsets(SavedViewViewSet())
 

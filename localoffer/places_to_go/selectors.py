@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import date
+from datetime import date, datetime
 from math import inf
 from typing import TypeVar
 from uuid import UUID
@@ -14,10 +14,11 @@ from localoffer.listings.facets import VenueAccess, get_access_by_venue, get_cos
 from localoffer.listings.loading import SUMMARY_FIELDS, load_text_maskers, load_with_content
 from localoffer.models import Flag, Kind, LocationType, Schedule, Service, ServiceAtLocation
 from localoffer.models.services.listing import ServiceQuerySet
-from localoffer.places_to_go.hours import check_days
 from localoffer.privacy.masking import masked
+from localoffer.schedules.descriptions import is_upcoming
 from localoffer.schedules.details import includes_age
-from localoffer.schedules.openings import Opening, find_openings
+from localoffer.schedules.occurrences import SchoolCalendar
+from localoffer.schedules.openings import Opening, find_openings, has_open_days
 from localoffer.schedules.school_calendar import school_calendar
 from search.documents import Point
 from search.query import SearchRequest
@@ -272,3 +273,29 @@ def _build_card(place: PlaceToGo, today: date) -> Mapping[str, str]:
     if venue := place.venue:
         return {**card, **build_venue_text(listing, [venue], on=today)}
     return card
+
+
+def check_days(
+    schedules: Sequence[Schedule], days: Sequence[date], now: datetime, calendar: SchoolCalendar
+) -> dict[date, bool | None]:
+    """Return whether a place is open on each of the days, or None if that is unsure. Today counts until it closes."""
+    first = min(days)
+    length = (max(days) - first).days
+    current = [schedule for schedule in schedules if is_upcoming(schedule, first)]
+    dated = list(filter(has_open_days, current))
+    openings = [opening for opening in find_openings(dated, first, length, calendar) if not has_closed(opening, now)]
+    open_days = {opening.starts.date() for opening in openings}
+    certain_days = {opening.starts.date() for opening in openings if opening.never_closes}
+
+    has_unknown_hours = not schedules or len(dated) < len(current)
+    seasons = {schedule.season for schedule in dated}
+    answers: dict[date, bool | None] = {}
+    for day in days:
+        if day in open_days:
+            # Many places close on a bank holiday without saying so.
+            answers[day] = None if calendar.is_public_holiday(day) and day not in certain_days else True
+        elif has_unknown_hours or not all(calendar.is_certain(season, day) for season in seasons):
+            answers[day] = None
+        else:
+            answers[day] = False
+    return answers

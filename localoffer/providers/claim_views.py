@@ -14,13 +14,11 @@ from localoffer.lib import antispam
 from localoffer.lib.screening.messages import build_receipt_url, parse_receipt_query
 from localoffer.models import OfferSettings, Service
 from localoffer.privacy.masking import get_text_masker
-from localoffer.providers import auth
+from localoffer.providers import auth, proposals
 from localoffer.providers.actions import claims
 from localoffer.providers.forms.change import get_network
 from localoffer.providers.forms.claim import ClaimForm, ProposeForm
-from localoffer.providers.proposals import steps
-from localoffer.providers.proposals.presenters import summarise_answers
-from localoffer.providers.proposals.wizard import Wizard
+from localoffer.providers.proposals import Wizard, summarise_answers
 from localoffer.providers.views import same_origin_on_post
 
 
@@ -45,16 +43,16 @@ def propose(request: HttpRequest) -> HttpResponse:
     form = ProposeForm(request.POST or None, network=get_network(request), provider=auth.get_provider(request))
     if form.is_bound:
         return _continue_proposal(request, form)
-    return _render(request, "claim", form, name="", step=steps.ABOUT, wizard=None)
+    return _render(request, "claim", form, name="", step=proposals.ABOUT, wizard=None)
 
 
 def _continue_proposal(request: HttpRequest, form: ProposeForm) -> HttpResponse:
     wizard = Wizard(form, request)
     if wizard.is_complete:
         return _submit(form, details=wizard.details.details)
-    if wizard.step == steps.ABOUT:
-        return _render(request, "claim", form, name="", step=steps.ABOUT, wizard=wizard)
-    if wizard.step == steps.CHECK:
+    if wizard.step == proposals.ABOUT:
+        return _render(request, "claim", form, name="", step=proposals.ABOUT, wizard=wizard)
+    if wizard.step == proposals.CHECK:
         sections = summarise_answers(form, wizard.details)
         return _render(request, "new_check", form, wizard=wizard, sections=sections, review_period=_format_period())
     return _render(request, "new_details", form, wizard=wizard)

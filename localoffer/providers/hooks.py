@@ -4,7 +4,7 @@ from django.urls import path
 from django.views.generic import RedirectView
 
 from localoffer.providers import claim_views, review_views, views
-from localoffer.providers.admin import home_tasks
+from localoffer.providers.admin import queue
 from localoffer.providers.admin.changes import ChangeRuleViewSet, ChangeViewSet
 from localoffer.providers.admin.claims import ClaimViewSet
 from localoffer.providers.admin.providers import ProviderViewSet
@@ -17,7 +17,7 @@ site.local_offer_menu.add_viewset(ChangeViewSet("changes"), order=40)
 site.local_offer_menu.add_viewset(ProviderViewSet("providers"), order=80)
 site.directory_settings_menu.add_viewset(ChangeRuleViewSet("change_rules"), order=50)
 features.add_viewsets(ClaimViewSet("claims"))
-features.add_tasks(SharedTasks(home_tasks.find_tasks, shown_if=has_permission("localoffer.change_patch")), order=40)
+features.add_tasks(SharedTasks(queue.find_tasks, shown_if=has_permission("localoffer.change_patch")), order=40)
 
 
 site.public_urls.add(

@@ -18,7 +18,7 @@ from localoffer.listings.presenters.text import paragraphs
 from localoffer.models import Comment, CommentState, ConsultedGroup, Ground, OfferReview
 from localoffer.privacy.masking import masked_comment
 from localoffer.reviews.selectors import summarise_freshness
-from localoffer.usage.presenters import present_totals
+from localoffer.usage.selectors import present_totals
 from search.unmet_needs.report import FACETS, MIN_PUBLISHED_COUNT, SUPPRESSED, unmet_needs
 from signpost.dates import AcademicYear, format_date
 from signpost.exports.outline import Bullets, CommentExtract, Heading, Outline, Paragraph, Part, Table

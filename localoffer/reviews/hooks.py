@@ -4,7 +4,7 @@ from django.urls import path
 from wagtail import hooks
 from wagtail.log_actions import LogActionRegistry
 
-from localoffer.reviews.admin import REVIEWS_TITLE, home_tasks
+from localoffer.reviews.admin import REVIEWS_TITLE, overview
 from localoffer.reviews.admin.overview import ReviewViewSet, can_see_reviews
 from localoffer.reviews.admin.rules import ReviewRuleViewSet
 from localoffer.reviews.guides import views as guide_views
@@ -14,7 +14,7 @@ from signpost import features
 
 features.add_viewsets(ReviewViewSet("reviews"), ReviewRuleViewSet("review_rules"))
 site.local_offer_menu.add(REVIEWS_TITLE, "reviews:overview", icon="mail", order=60, shown_if=can_see_reviews)
-features.add_tasks(SharedTasks(home_tasks.find_tasks), order=80)
+features.add_tasks(SharedTasks(overview.find_tasks), order=80)
 
 # Under the providers' prefix, which web servers already keep out of their logs.
 site.public_urls.add(

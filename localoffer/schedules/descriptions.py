@@ -2,10 +2,13 @@
 
 import calendar
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Hashable, Iterable
+from copy import copy
 from datetime import date
 
-from localoffer.schedules.occurrences import DAYS, Timetable, get_earliest_start
+from localoffer.models import Schedule
+from localoffer.schedules.details import get_details
+from localoffer.schedules.occurrences import DAYS, Timetable, get_earliest_start, weekdays
 from localoffer.schedules.yearly_limits import get_yearly_limits
 from signpost.dates import format_date
 
@@ -66,7 +69,7 @@ def describe_days(days: Collection[int]) -> str:
     return join_with_and(parts)
 
 
-def has_run(days: Collection[int]) -> bool:
+def _has_run(days: Collection[int]) -> bool:
     """Return whether enough of the days are consecutive to be named by the first and last."""
     return any(len(run) >= _SHORTEST_RUN for run in _find_runs(days))
 
@@ -98,7 +101,7 @@ def _weekly(schedule: Timetable, interval: int) -> str:
     if not schedule.freq:
         return names
     if interval == 1:
-        return names if has_run(days) else f"every {names}"
+        return names if _has_run(days) else f"every {names}"
     if interval == 2:
         return f"every other {names}"
     return f"every {interval} weeks on {names}"
@@ -146,3 +149,31 @@ def describe_missing_terms(unknown_from: date | None) -> str:
         f"From {format_date(unknown_from)}, term-time and holiday sessions may be missing "
         "because we do not have the school term dates yet. Ask the provider for dates."
     )
+
+
+def join_day_runs(schedules: Iterable[Schedule]) -> list[Schedule]:
+    """Return the schedules, with one unsaved copy in place of those that together read "Tuesday to Sunday"."""
+    groups: dict[Hashable, list[Schedule]] = {}
+    for schedule in schedules:
+        groups.setdefault(_get_group_key(schedule), []).append(schedule)
+    joined = []
+    for group in groups.values():
+        days = {day for schedule in group for day in weekdays(schedule.byday)}
+        if len(group) > 1 and _has_run(days):
+            run = copy(group[0])
+            run.byday = ",".join(DAYS[day] for day in sorted(days))
+            joined.append(run)
+        else:
+            joined += group
+    return joined
+
+
+def _get_group_key(schedule: Schedule) -> Hashable:
+    """Return everything that is shown about a weekly schedule except its days. Any other stays alone."""
+    is_weekly = schedule.freq == "WEEKLY" and (schedule.interval or 1) == 1 and bool(weekdays(schedule.byday))
+    if not is_weekly:
+        return id(schedule)
+    hours = schedule.opens_at, schedule.closes_at
+    period = schedule.valid_from, schedule.valid_to, describe_season(schedule)
+    notes = schedule.description, schedule.notes, schedule.schedule_link
+    return hours, period, notes, get_details(schedule)

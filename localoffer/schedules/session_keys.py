@@ -1,4 +1,7 @@
-"""Identify one session in a cookie or link. Sessions are calculated from schedules, so they have no IDs."""
+"""Identify a family's chosen session, or day at a place to go, in a cookie or a link to the listing's page.
+
+Sessions are calculated from schedules, so they have no IDs.
+"""
 
 import re
 from binascii import crc_hqx
@@ -7,7 +10,10 @@ from datetime import date, datetime, time, timedelta
 from typing import NamedTuple
 from uuid import UUID
 
-from localoffer.models import Location
+from django.http import QueryDict
+
+from localoffer.models import Location, Service
+from signpost import settable_clock
 from signpost.dates import ends_next_day
 from signpost.settable_clock import LONDON
 
@@ -78,3 +84,37 @@ def make_venue_checksum(locations: Iterable[Location]) -> str:
     """Use only the public name and address, so that a key says nothing about a confidential venue."""
     venues = sorted(" ".join((location.public_name, *location.public_address)) for location in locations)
     return f"{crc_hqx(' '.join(venues).encode(), 0):04x}"
+
+
+def add_day_to_url(url: str, day: date) -> str:
+    return f"{url}?day={day.isoformat()}"
+
+
+def add_key_to_url(url: str, key: SessionKey) -> str:
+    """Return the URL of a listing's page, on which the My list button saves this session or visit."""
+    if key.is_visit:
+        return add_day_to_url(url, key.starts.date())
+    return f"{url}?session={key.time_and_venue}"
+
+
+def read_chosen_key(service: Service, parameters: QueryDict) -> SessionKey | None:
+    """Return the session or visit in the URL of a listing's page, unless it cannot be saved."""
+    key = _read_session(service, parameters) or _read_visit(service, parameters)
+    if key is None or service.is_closed:
+        return None
+    return key if key.can_be_saved(settable_clock.today()) else None
+
+
+def _read_session(service: Service, parameters: QueryDict) -> SessionKey | None:
+    keys = parse_session_keys(f"{service.pk.hex}_{parameters.get('session', '')}")
+    return next((key for key in keys if key.service_id == service.pk and not key.is_visit), None)
+
+
+def _read_visit(service: Service, parameters: QueryDict) -> SessionKey | None:
+    if not service.is_place_to_go:
+        return None
+    try:
+        day = date.fromisoformat(parameters.get("day", ""))
+    except ValueError:
+        return None
+    return SessionKey.for_visit(service.pk, day)

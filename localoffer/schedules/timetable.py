@@ -1,16 +1,20 @@
-"""A listing's schedules by venue, and its cancellations."""
+"""A listing's schedules by venue, its cancellations, and those of them that a card warns of."""
 
-from collections.abc import Collection
+import json
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, time, timedelta
 
 from localoffer.models import Location, LocationType, Schedule, Service, ServiceAtLocation
 from localoffer.schedules.calendar_dates import split_dates
 from localoffer.schedules.occurrences import weekdays
+from search.query import Hit, SearchRequest
 from signpost.dates import format_time, format_weekday_date, format_weekday_day_month
 
 # Without its year, a later date reads as one that has passed.
 FAR_AHEAD = timedelta(weeks=26)
+_SOON = timedelta(weeks=3)
+_DAYS_SHOWN = 2
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,3 +72,33 @@ def _short_name(location: Location) -> str:
     if location.location_type == LocationType.VIRTUAL:
         return location.public_name or "online or by phone"
     return location.public_name or location.label
+
+
+def describe_imminent_closures(cancellations: Iterable[Cancellation], today: date) -> str:
+    return _join([str(cancellation) for cancellation in cancellations if cancellation.day <= today + _SOON])
+
+
+def serialize_closures(cancellations: Sequence[Cancellation]) -> str:
+    """Return the card's "closures" field, which the index stores as text."""
+    if not cancellations:
+        return ""
+    return json.dumps([(cancellation.day.isoformat(), str(cancellation)) for cancellation in cancellations])
+
+
+def with_requested_closures(hit: Hit, request: SearchRequest) -> Hit:
+    """If the search names dates, warn of the closures on those dates instead of the imminent ones."""
+    periods = [period for condition in (*request.preferences, *request.demands) for period in condition.dates]
+    if not (periods and hit.card.get("closures")):
+        return hit
+    labels = []
+    for day, label in json.loads(hit.card["closures"]):
+        if any(first <= date.fromisoformat(day) <= last for first, last in periods):
+            labels.append(label)
+    return hit._replace(card={**hit.card, "not_on": _join(labels)})
+
+
+def _join(labels: Sequence[str]) -> str:
+    text = "; ".join(labels[:_DAYS_SHOWN])
+    if len(labels) > _DAYS_SHOWN:
+        text += " and other days"
+    return text

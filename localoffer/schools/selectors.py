@@ -9,8 +9,8 @@ from operator import or_
 from uuid import UUID
 
 from localoffer.cards.text import build_card_text
+from localoffer.listings.cards import describe_venue
 from localoffer.listings.loading import load_with_parts
-from localoffer.listings.presenters.venue_names import describe_venue
 from localoffer.models import SchoolType, Service
 from localoffer.models.services.choices import NO_DIAGNOSIS
 from localoffer.models.services.listing import ServiceQuerySet

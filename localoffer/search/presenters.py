@@ -13,8 +13,8 @@ from django.template.defaultfilters import pluralize
 from django.utils.text import Truncator
 
 from localoffer.listings.freshness import load_rules
-from localoffer.listings.open_activities import ACTIVITY_KINDS
 from localoffer.listings.related import INFORMATION_KINDS
+from localoffer.listings.selectors import ACTIVITY_KINDS
 from localoffer.models import Kind, Reach
 from localoffer.schedules.descriptions import describe_missing_terms
 from localoffer.schedules.occurrences import SchoolCalendar

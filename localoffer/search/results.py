@@ -17,11 +17,11 @@ from localoffer.listings.freshness import Freshness, Rules, freshness
 from localoffer.listings.sessions import DAYS_IN_WEEK
 from localoffer.models import Schedule, Service
 from localoffer.schedules.calendar_dates import split_dates
-from localoffer.schedules.closures import with_requested_closures
 from localoffer.schedules.openings import find_openings
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.schedules.session_keys import SessionKey
 from localoffer.schedules.slots import Slot, load_slots
+from localoffer.schedules.timetable import with_requested_closures
 from search.backends.next_occurrence import OccurrenceFilter, occurrence_filter
 from search.lib.formatting import miles
 from search.pipeline.explanations import list_caveats, unmatched_filters

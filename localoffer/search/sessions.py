@@ -6,7 +6,7 @@ from datetime import date
 
 from localoffer.listings.cards import format_times
 from localoffer.listings.facets import SESSION_KINDS, get_schedules, get_time_codes, get_weekdays
-from localoffer.listings.presenters.session_prices import SessionPrices
+from localoffer.listings.presenters.prices import SessionPrices
 from localoffer.listings.presenters.wording import describe_ages
 from localoffer.models import Schedule, Service
 from localoffer.schedules.descriptions import is_upcoming

@@ -15,7 +15,7 @@ from localoffer.listings.loading import load_in_batches
 from localoffer.listings.pictures import NO_PICTURE
 from localoffer.listings.presenters.confirmations import Confirmed, present_listing_confirmation
 from localoffer.listings.presenters.contacts import ContactMethod, get_contact_methods
-from localoffer.listings.presenters.directions import get_directions_url
+from localoffer.listings.presenters.places import get_directions_url
 from localoffer.listings.presenters.schedules import Time, present_times
 from localoffer.listings.presenters.schools import SchoolFacts, present_school
 from localoffer.listings.presenters.text import opening_sentences, paragraphs

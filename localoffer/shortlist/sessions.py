@@ -1,22 +1,36 @@
-"""Check the sessions and the visits to places on a list against the current timetables."""
+"""Check the sessions and visits that a family chooses or has saved against the current timetables."""
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from uuid import UUID
+
+from django.db.models import Q
+from django.http import HttpRequest
 
 from localoffer.cards.hours import CHECK_HOURS, describe_hours_on
 from localoffer.listings.cards import FLAGGED_WARNING
-from localoffer.listings.open_activities import get_open_listings
+from localoffer.listings.selectors import get_open_activities, get_open_listings
 from localoffer.listings.sessions import ListingSession, format_public_address, format_session_contact, present_slots
-from localoffer.models import Service
-from localoffer.places_to_go.hours import check_days
-from localoffer.places_to_go.selectors import PlaceToGo, get_places
+from localoffer.models import Schedule, Service
+from localoffer.models.services.listing import has_schedule
+from localoffer.places_to_go.selectors import PlaceToGo, check_days, get_places
+from localoffer.schedules.occurrences import get_horizon
 from localoffer.schedules.school_calendar import school_calendar
-from localoffer.schedules.session_keys import SessionKey
-from localoffer.schedules.slots import Slot, drop_opening_hours, load_slots, merge_duplicates
-from signpost.dates import ALL_DAY, format_hours
+from localoffer.schedules.session_keys import SessionKey, read_chosen_key
+from localoffer.schedules.slots import (
+    MIN_DAILY_DAYS,
+    Recurrence,
+    Slot,
+    drop_opening_hours,
+    load_slots,
+    merge_duplicates,
+)
+from localoffer.shortlist.cookie import MyList, my_list
+from signpost import settable_clock
+from signpost.caching.expiry import has_passed
+from signpost.dates import ALL_DAY, format_hours, format_weekday_day_month
 
 
 @dataclass(frozen=True, slots=True)
@@ -146,3 +160,61 @@ def _present_missing(key: SessionKey, service: Service | None) -> SavedSession:
         return SavedSession(key, session, "This listing is not available.")
     session = replace(session, title=service.name, href=service.get_absolute_url())
     return SavedSession(key, session, "This is no longer listed for this day. Ask the provider about other dates.")
+
+
+@dataclass(frozen=True, slots=True)
+class ChosenDate:
+    """`list_id` is what the page's main My list button saves. It is empty if the date is not going ahead."""
+
+    text: str
+    list_id: str
+    warning: str = ""
+
+
+def present_chosen_date(request: HttpRequest, service: Service) -> ChosenDate | None:
+    """Return the date in the URL, if there is one. `service` must be public and masked."""
+    key = read_chosen_key(service, request.GET)
+    if key is None:
+        return None
+    [found] = load_saved_sessions([key], {service.pk: service})
+    session = found.session
+    text = _describe(key, session)
+    if session.is_cancelled:
+        return ChosenDate(text, "", found.change or "This session is cancelled.")
+    # A session that has moved stays on the list under the key that it had when saved.
+    is_saved = key in my_list(request).sessions
+    return ChosenDate(text, str(key if is_saved else session.key), found.change)
+
+
+def _describe(key: SessionKey, session: ListingSession) -> str:
+    day = format_weekday_day_month(key.starts)
+    if key.is_visit:
+        return day
+    closes = session.ends.time() if session.ends else None
+    hours = format_hours(session.starts.time(), closes)
+    return ", ".join(filter(None, (day, hours, session.place)))
+
+
+def date_one_offs(added: MyList) -> MyList:
+    """Replace each one-off event with its sessions. A place to go, or a club with other times, outlasts them."""
+    today = settable_clock.today()
+    listings = get_open_activities(with_groups=True).filter(pk__in=added.ids).exclude(is_place_to_go=True)
+    open_ended = Schedule.objects.filter(valid_to=None).filter(~Q(freq="") | Q(valid_from=None, dtstart=None))
+    listings = listings.exclude(has_schedule(open_ended))
+    last = today + timedelta(days=get_horizon(Schedule.objects.of_services(listings), today))
+    upcoming = defaultdict(list)
+    for slot in load_slots(listings, today, last, school_calendar()):
+        if not has_passed(slot.ends or slot.starts, settable_clock.now()):
+            upcoming[slot.service_id].append(slot)
+
+    for listing_id, slots in upcoming.items():
+        keys = [slot.key for slot in slots if not slot.is_cancelled and slot.key.can_be_saved(today)]
+        if keys and _is_one_off(slots):
+            added = added.without([listing_id]).with_sessions(keys)
+    return added
+
+
+def _is_one_off(slots: Sequence[Slot]) -> bool:
+    """Return whether a listing's sessions, in time order, are on one date or a few in a row."""
+    days = (slots[-1].starts.date() - slots[0].starts.date()).days + 1
+    return days < MIN_DAILY_DAYS and all(slot.recurrence == Recurrence.ONE_OFF for slot in slots)

@@ -15,8 +15,8 @@ from localoffer.search.carried import select_carried_here
 from localoffer.shortlist.cookie import MAX_AGE, MyList, read_current_list, set_cookie
 from localoffer.shortlist.cookie import my_list as list_of
 from localoffer.shortlist.guides import load_guides
-from localoffer.shortlist.one_offs import date_one_offs
 from localoffer.shortlist.presenters import build_entries, build_my_list_page
+from localoffer.shortlist.sessions import date_one_offs
 from signpost import settable_clock
 from signpost.inputs.csrf import get_safe_referer, require_same_origin
 

@@ -12,8 +12,15 @@ import numpy as np
 from localoffer.coverage.selectors import get_row_names
 from localoffer.models import Kind
 from localoffer.models.services.choices import PLACE_KINDS
-from localoffer.suggestions.kinds import EARLY_YEARS, FAMILIES, SCHOOLS, THINGS_TO_DO, is_filed_as_event, suggest_kind
-from localoffer.suggestions.places import is_likely_place
+from localoffer.suggestions.kinds import (
+    EARLY_YEARS,
+    FAMILIES,
+    SCHOOLS,
+    THINGS_TO_DO,
+    is_filed_as_event,
+    is_likely_place,
+    suggest_kind,
+)
 from localoffer.suggestions.statutory import ABOUT_OTHERS, suggest_statutory
 from localoffer.suggestions.types import Clues, Evidence, Suggestion
 from localoffer.taxonomy.subjects import SENTENCE_END, find_subjects

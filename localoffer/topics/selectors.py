@@ -1,4 +1,4 @@
-"""Read the public guides and listings of a topic page, and the links to the browse pages."""
+"""Read the public guides and listings of the topic pages and the section for young people, and the links to them."""
 
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -11,7 +11,7 @@ from django.http import QueryDict
 from localoffer.listings.loading import load_with_secrets
 from localoffer.listings.presenters.text import opening_sentences
 from localoffer.listings.presenters.wording import describe_ages
-from localoffer.listings.related import GUIDE_KINDS, get_service_kinds
+from localoffer.listings.related import GUIDE_KINDS, INFORMATION_KINDS, get_service_kinds
 from localoffer.models import (
     GlossaryPage,
     GuideIndexPage,
@@ -20,6 +20,7 @@ from localoffer.models import (
     TopicIndexPage,
     TopicPage,
     YoungPeoplePage,
+    YoungPeopleTopicPage,
 )
 from localoffer.models.browse.illustrations import TERM_ILLUSTRATIONS
 from localoffer.models.services.merge import get_current_listing_id
@@ -29,6 +30,7 @@ from localoffer.taxonomy.listed_pages import get_listed_pages
 from localoffer.topics.availability import ACTIVITIES_TOPIC, get_used_topics, has_guides, has_listings
 from search import registry
 from search.lib.request_cache import request_cache_scope
+from search.pipeline.browsing.ages import OLDEST
 from search.pipeline.parameters import read_parameters
 from search.pipeline.run import SearchResponse, execute_search
 from search.query import Hit
@@ -47,6 +49,11 @@ SECTIONS = {
     "young_people": YoungPeoplePage,
     "glossary": GlossaryPage,
 }
+AGES = "16-25"
+# A listing that also takes children below secondary age is usually written to their parents.
+YOUNGEST = 11
+PARENTS_TOPIC = "parents-carers-and-siblings"
+MAX_SERVICES = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -218,7 +225,7 @@ def search_page_filters(filters: list[tuple[str, str]], kinds: tuple[str, ...]) 
     return execute_search(query.request)
 
 
-def build_entry(hit: Hit) -> Entry:
+def _build_entry(hit: Hit) -> Entry:
     return Entry(hit.title, hit.url, hit.card.get("opening", hit.summary), note=hit.card.get("ages", ""))
 
 
@@ -229,4 +236,26 @@ def _search(filters: list[tuple[str, str]], kinds: tuple[str, ...]) -> list[Hit]
 
 def _list_full_matches(hits: list[Hit], *, without: list[Entry]) -> list[Entry]:
     shown = {entry.url for entry in without}
-    return [build_entry(hit) for hit in hits if hit.fits_all and not hit.closed and hit.url not in shown]
+    return [_build_entry(hit) for hit in hits if hit.fits_all and not hit.closed and hit.url not in shown]
+
+
+def get_young_people_topics() -> list[Entry]:
+    return get_topic_pages(YoungPeopleTopicPage)
+
+
+@request_cache_scope()
+def get_young_people_services(page: YoungPeopleTopicPage) -> list[Entry]:
+    """Return the editor's public services, or else the best matches that suit teenagers and young adults."""
+    if chosen := get_key_services(page):
+        return chosen
+    if not (filters := page.get_search_filters()):
+        return []
+    hits = search_page_filters([*filters, ("age", AGES)], get_service_kinds()).result.hits
+    matches = {hit.id: hit for hit in hits if hit.fits_all and not hit.closed and hit.kind not in INFORMATION_KINDS}
+    listings = Service.objects.filter(pk__in=matches).exclude(terms__term__code=PARENTS_TOPIC).only("pk")
+    # Advice on money and rights is seldom for teenagers alone.
+    suitable = listings.filter(minimum_age__gte=YOUNGEST) or listings.filter(kind="service").exclude(
+        maximum_age__lt=OLDEST
+    )
+    ids = {str(service.pk) for service in suitable}
+    return [_build_entry(hit) for pk, hit in matches.items() if pk in ids][:MAX_SERVICES]

@@ -1,7 +1,7 @@
 """Read the daily totals for a period."""
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import date, timedelta
 from uuid import UUID
@@ -18,7 +18,8 @@ from localoffer.privacy.masking import get_text_masker
 from search.crisis.rules.phrases import is_crisis_service
 from search.unmet_needs.report import MIN_PUBLISHED_COUNT
 from signpost import settable_clock
-from signpost.dates import AcademicYear, first_of_month
+from signpost.dates import AcademicYear, first_of_month, format_date
+from signpost.exports.outline import Paragraph, Part, Table
 from signpost.pages.base import BasePage
 
 TOP = 10
@@ -171,3 +172,24 @@ def _count_by_key(measure: Measure, period: Period) -> Counter[str]:
 
 def _rank(rows: Ranking) -> Ranking:
     return sorted(rows, key=lambda row: (-row[1], row[0]))[:TOP]
+
+
+def present_totals(period: Period, *, compare: bool = False) -> Iterator[Part]:
+    """Yield the numbers of views and searches, or nothing if none was counted."""
+    views = count_by_day(Measure.VIEWS, period)
+    if not views:
+        return
+    searches = count_by_day(Measure.SEARCHES, period)
+    yield Paragraph(
+        f"These figures run from {format_date(min(views))} to {format_date(max(views))}. They count views, not people. "
+        "Signed-in staff and known robots are left out."
+    )
+    columns = ["Measure", "Total"]
+    view_cells = ["Page views", f"{views.total():,}"]
+    search_cells = ["Searches", f"{searches.total():,}"]
+    if compare and (earlier := count_by_day(Measure.VIEWS, period.before)):
+        yield Paragraph(f"They are compared with {format_date(min(earlier))} to {format_date(max(earlier))}.")
+        columns.append(str(period.before))
+        view_cells.append(f"{earlier.total():,}")
+        search_cells.append(f"{count_by_day(Measure.SEARCHES, period.before).total():,}")
+    yield Table("Views and searches", tuple(columns), (tuple(view_cells), tuple(search_cells)))

@@ -5,7 +5,7 @@ import re
 from django.template.loader import render_to_string
 from django.utils.html import strip_tags
 
-from localoffer.listings.waits import has_clinical_name
+from localoffer.listings.selectors import has_clinical_name
 from localoffer.models import GuidePage
 from localoffer.models.services.merge import get_current_listing_id
 from localoffer.waiting_times.presenters import Wait, get_waits

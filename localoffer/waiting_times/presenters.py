@@ -7,7 +7,7 @@ from localoffer.listings.loading import load_with_content
 from localoffer.listings.presenters.text import paragraphs
 from localoffer.listings.presenters.waits import WaitText
 from localoffer.listings.presenters.wording import describe_ages, describe_referral
-from localoffer.listings.waits import get_clinical_services, get_waiting_time_services, has_clinical_name
+from localoffer.listings.selectors import get_clinical_services, get_waiting_time_services, has_clinical_name
 from localoffer.models import Service
 from localoffer.models.services.availability import Availability, get_availability
 from localoffer.privacy.masking import masked

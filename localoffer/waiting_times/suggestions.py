@@ -7,7 +7,7 @@ from typing import NamedTuple
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.utils.text import slugify
 
-from localoffer.listings.waits import AFTER_SUBJECT, get_waiting_time_services
+from localoffer.listings.selectors import AFTER_SUBJECT, get_waiting_time_services
 from localoffer.models import GuidePage, Service
 from localoffer.models.services.merge import get_current_listing_id
 from localoffer.waiting_times.guides import SECTION_ANCHOR

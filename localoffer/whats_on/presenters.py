@@ -6,8 +6,11 @@ A selection is the dates and filters that a family chose. Each day's less useful
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime, time, timedelta
-from itertools import islice
+from itertools import groupby, islice
+from math import inf
+from typing import NamedTuple
 from urllib.parse import urlencode
+from uuid import UUID
 
 from django.http import QueryDict
 from django.utils.text import get_text_list
@@ -16,9 +19,13 @@ from localoffer.cards.card import ListingCard, Tag
 from localoffer.cards.sessions import present_session
 from localoffer.listings.session_filters import NO_FILTERS, SessionFilters
 from localoffer.listings.sessions import ListingSession, find_slots, present_slots
+from localoffer.places_to_go.links import get_places_url
+from localoffer.places_to_go.selectors import count_closed_today, find_places_by_day, rotate_by_day
 from localoffer.schedules.descriptions import describe_missing_terms
 from localoffer.schedules.occurrences import SchoolCalendar
-from localoffer.search.carried import Parameters, get_carried
+from localoffer.schedules.session_keys import add_day_to_url
+from localoffer.schedules.slots import Slot
+from localoffer.search.carried import Parameters, add_to_url, get_carried, write_open_days
 from localoffer.search.filter_form import Chip, Facet, FilterForm, build_facet, build_filter_form, iter_chips
 from localoffer.search.query_string import SearchLink
 from localoffer.whats_on.filters import (
@@ -29,20 +36,127 @@ from localoffer.whats_on.filters import (
     get_named_ranges,
     parse_selection,
 )
-from localoffer.whats_on.open_places import OpenPlaces, find_open_places
-from localoffer.whats_on.rows import Row, paginate_slots
-from localoffer.whats_on.selectors import find_shown_slots, split_by_distance
+from localoffer.whats_on.selectors import REPEATING, find_shown_slots, split_by_distance
 from search.pipeline.ages import format_age
 from search.pipeline.relaxations import MAX_RELAXATIONS
+from search.query import SearchRequest
 from search.registry import SchoolBreak
 from signpost import settable_clock
 from signpost.caching.expiry import has_passed
 from signpost.caching.lookups import cache_until_changed
 from signpost.dates import format_weekday_days, get_weekend_dates
 
+_PLACES_NAMED = 2
+# With a postcode or ages, only this many of the best places take turns.
+_BEST_PLACES = 6
+# Each day and listing that has a session.
+_Listed = frozenset[tuple[date, UUID]]
+PAGE_SIZE = 30  # rows that are not folded
+MAX_PAGE_ROWS = 60
+_REPEATING_SHOWN = 3  # each day
+_MORE_REPEATING = "More that run most days"
+_MUST_WAIT = "Full or waiting list"
+_UNKNOWN = "Check before you go"
 _LATE_IN_DAY = time(16)
 EXTENDED_DAYS = 28
 HOLIDAYS_SHOWN = 2
+
+
+@dataclass(frozen=True, slots=True)
+class OpenPlaces:
+    """A few of the places that are open on a day. `href` lists them all, with the family's filters."""
+
+    named: tuple[SearchLink, ...]
+    more: int
+    href: str
+
+
+def _find_open_places(parsed: ParsedSelection, slots: Iterable[Slot]) -> dict[date, OpenPlaces]:
+    """Return the places that pass the filters, for each day that has any besides those with a session in `slots`."""
+    listed = frozenset((slot.starts.date(), slot.service_id) for slot in slots)
+    carried = get_carried(parsed.asked)
+    if parsed.is_common and not carried:
+        return _find_common_lines(parsed.span, listed, count_closed_today())
+    return _find_lines(parsed.span, listed, parsed.asked.request, carried)
+
+
+@cache_until_changed
+def _find_common_lines(span: DateRange, listed: _Listed, closed_today: int) -> dict[date, OpenPlaces]:
+    """`closed_today` is only part of the cache key."""
+    return _find_lines(span, listed, SearchRequest(), ())
+
+
+def _find_lines(
+    span: DateRange, listed: _Listed, request: SearchRequest, carried: Parameters
+) -> dict[date, OpenPlaces]:
+    days = [span.first + timedelta(days=offset) for offset in range((span.last - span.first).days + 1)]
+    is_ranked = bool(request.near or request.ages)
+    places_url = get_places_url()
+    lines = {}
+    for day, matches in find_places_by_day(request, days).items():
+        sure = [match.place for match in matches if not match.is_unsure]
+        others = [place for place in sure if (day, place.summary.pk) not in listed]
+        if not others:
+            continue
+        candidates = others[:_BEST_PLACES] if is_ranked else others
+        chosen = rotate_by_day(candidates, day, step=_PLACES_NAMED)[:_PLACES_NAMED]
+        named = tuple(SearchLink(place.name, add_day_to_url(place.summary.get_absolute_url(), day)) for place in chosen)
+        href = add_to_url(places_url, (*carried, *write_open_days((day, day))))
+        lines[day] = OpenPlaces(named, len(others) - len(named), href)
+    return lines
+
+
+class Row(NamedTuple):
+    slot: Slot
+    fold: str = ""  # the heading that it is folded under, if any
+
+    @property
+    def day(self) -> date:
+        return self.slot.starts.date()
+
+
+def _paginate_slots(slots: Iterable[Slot]) -> list[list[Row]]:
+    """Return pages of rows for slots that are in time order."""
+    pages: list[list[Row]] = []
+    shown = 0
+    for _, day_slots in groupby(slots, key=lambda slot: slot.starts.date()):
+        for row in _arrange_day(day_slots):
+            is_one_too_many = shown == PAGE_SIZE and not row.fold
+            if not pages or is_one_too_many or len(pages[-1]) == MAX_PAGE_ROWS:
+                pages.append([])
+                shown = 0
+            pages[-1].append(row)
+            if not row.fold:
+                shown += 1
+    return pages
+
+
+def _arrange_day(slots: Iterable[Slot]) -> Iterator[Row]:
+    """Yield the day's own sessions, the nearest few camps and daily clubs, then the folded rows.
+
+    In each part, the sessions that are known to suit the children come first, and cancelled ones last.
+    """
+    repeating = []
+    unknown = []
+    waiting = []
+    for slot in sorted(slots, key=lambda slot: (slot.is_cancelled, slot.age_fit)):
+        if slot.unknown:
+            unknown.append(slot)
+        elif slot.must_wait and not slot.is_cancelled:
+            waiting.append(slot)
+        elif slot.recurrence in REPEATING:
+            repeating.append(slot)
+        else:
+            yield Row(slot)
+    repeating.sort(key=lambda slot: (slot.is_cancelled, slot.age_fit, inf if slot.miles is None else slot.miles))
+    for slot in repeating[:_REPEATING_SHOWN]:
+        yield Row(slot)
+    for slot in repeating[_REPEATING_SHOWN:]:
+        yield Row(slot, _MORE_REPEATING)
+    for slot in unknown:
+        yield Row(slot, _UNKNOWN)
+    for slot in waiting:
+        yield Row(slot, _MUST_WAIT)
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,9 +200,9 @@ def build_whats_on_page(
     slots = find_shown_slots(parsed, now, calendar)
     matches = [slot for slot in slots if not (slot.is_cancelled or slot.unknown)]
     nearby, further, nearby_miles = split_by_distance(slots)
-    nearby_rows = paginate_slots(nearby) or [[]]  # there is always a first page
+    nearby_rows = _paginate_slots(nearby) or [[]]  # there is always a first page
     nearby_pages = dict(enumerate(nearby_rows, start=1))
-    further_pages = dict(enumerate(paginate_slots(further), start=len(nearby_pages) + 1))
+    further_pages = dict(enumerate(_paginate_slots(further), start=len(nearby_pages) + 1))
     page_count = len(nearby_pages) + len(further_pages)
     page = min(parsed.page, page_count)
     pages = nearby_pages if page in nearby_pages else further_pages
@@ -97,7 +211,7 @@ def build_whats_on_page(
     shown = _present_common_days(rows, calendar) if parsed.is_common else _present_days(rows, calendar, parsed.narrowed)
     next_rows = pages.get(page + 1)
 
-    open_places = find_open_places(parsed, slots) if pages is nearby_pages else {}
+    open_places = _find_open_places(parsed, slots) if pages is nearby_pages else {}
     day_pages = _find_day_pages(pages, other_days=open_places)
     days = {day: Day(day) for day in open_places if day_pages[day] == page} | shown
 

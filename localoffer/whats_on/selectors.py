@@ -5,7 +5,7 @@ from collections.abc import Callable, Hashable, Iterable, Sequence
 from datetime import datetime, timedelta
 from math import ceil, inf
 
-from localoffer.listings.open_activities import ACTIVITY_KINDS
+from localoffer.listings.selectors import ACTIVITY_KINDS
 from localoffer.listings.sessions import DAYS_IN_WEEK, ListingSession, find_slots, present_slots
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.schedules.slots import Recurrence, Slot

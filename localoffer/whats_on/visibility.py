@@ -7,7 +7,7 @@ from uuid import UUID
 
 from django.db.models import Exists, OuterRef, QuerySet, TextChoices
 
-from localoffer.listings.open_activities import LISTED_KINDS, get_open_listings
+from localoffer.listings.selectors import LISTED_KINDS, get_open_listings
 from localoffer.listings.sessions import is_local
 from localoffer.models import Kind, Service
 from localoffer.models.services.listing import IS_PUBLISHED

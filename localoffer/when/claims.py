@@ -8,8 +8,8 @@ from typing import Any, NamedTuple
 
 from localoffer.when.grammar import find_parts, get_values
 from localoffer.when.remarks import is_deadline
+from localoffer.when.tokens import WORDS
 from localoffer.when.types import DAY_KINDS, OTHER_SEASON, Kind, Part, Repeat
-from localoffer.when.words import WORDS
 
 _MAX_TEXT_LENGTH = 10_000
 # A longer text mentions many things besides its sessions, so its later sentences must be short or name them.

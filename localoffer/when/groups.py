@@ -5,8 +5,8 @@ from itertools import groupby, pairwise, takewhile
 
 from localoffer.when.grammar import find_parts, get_values
 from localoffer.when.remarks import is_harmless_remark
+from localoffer.when.tokens import BY_APPOINTMENT
 from localoffer.when.types import DAY_CODES, DAY_KINDS, Doubt, Kind, Part, Repeat
-from localoffer.when.words import BY_APPOINTMENT
 
 Group = list[Part]
 

@@ -27,7 +27,7 @@ from governance.privacy.erasure.leftovers import finish_erasure
 from governance.privacy.erasure.mentions import Mention, build_name_matchers
 from governance.privacy.erasure.occurrences import Occurrence
 from governance.privacy.subject_access import find_people
-from localoffer.feedback.actions import submit
+from localoffer.feedback.actions import withdraw
 from localoffer.listings.edits.consent import record_consent_changes
 from localoffer.models import Comment, Service
 from signpost.errors import ErrorDetail
@@ -74,7 +74,7 @@ def erase_comment(*, comment: Comment, by: Person) -> Comment:
     raise_if_errors(validate_officer(by))
     if not get_readable_comments().filter(pk=comment.pk).exists():
         raise_if_errors([ErrorDetail("A moderator must deal with this comment first.", code="moderator_required")])
-    submit.withdraw(comment=comment)
+    withdraw(comment=comment)
     log(instance=comment, action=_COMMENT_LOG_ACTION, user=by.user, title=f"Comment {comment.pk}")
     finish_erasure()
     return comment

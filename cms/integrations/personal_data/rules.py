@@ -13,7 +13,7 @@ from typing import Any
 from cms.launch.site_import import stored_copies
 from cms.media.documents import delete_held_uploads
 from governance.core.ledger.registry import recorded_models
-from localoffer.feedback.actions.respond import erase_expired_contacts
+from localoffer.feedback.actions import erase_expired_contacts
 from localoffer.imports.actions.plan import purge_old_import_data
 from localoffer.models import Comment
 from localoffer.models.feedback import UNREAD_FLAGGED, CommentQuerySet

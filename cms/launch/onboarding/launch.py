@@ -14,15 +14,15 @@ from cms.starter.local_details.selectors import get_local_details
 from cms.starter.permissions import can_manage as can_manage_pages
 from cms.starter.selectors import Progress
 from localoffer.coverage.selectors import REPORT_ROWS, STATEMENT_ROWS, CoverageStatus, get_checklist, get_outlines
-from localoffer.imports.admin.check_times.clubs import find_clubs
+from localoffer.imports.admin.clubs import find_clubs
 from localoffer.listings.admin.queues import ACCESS
+from localoffer.listings.selectors import match_waits_to_check
 from localoffer.models import GuidePage, ReviewSettings, Service
-from localoffer.reviews.first_checks import get_first_checks
+from localoffer.reviews.selectors import get_first_checks
 from localoffer.schedules.unsure import count_unsure_listings
 from localoffer.shared_contacts.selectors import get_missing_contacts
 from localoffer.shared_contacts.standard import LOCAL_OFFER_TEAM
 from localoffer.topics.availability import get_empty_topics
-from localoffer.waiting_times.reminders import match_waits_to_check
 from localoffer.waiting_times.suggestions import get_suggestions
 from search.crisis.checks import validate_contacts
 from search.models import CrisisContact

@@ -6,7 +6,7 @@ from cms.integrations.personal_data.rules import TIME_LIMITS
 from localoffer.imports.actions.hide import hide_expired_listings
 from localoffer.imports.actions.plan import plan_scheduled_imports
 from localoffer.reviews.actions.availability import record_expired_availability
-from localoffer.reviews.actions.date_conflicts import flag_date_conflicts
+from localoffer.reviews.actions.flag import flag_date_conflicts
 from localoffer.reviews.actions.hide import hide_overdue
 from localoffer.reviews.actions.request import send_review_requests
 from search.crisis import checks as crisis_checks

@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from django.db.models import Count, Min
 from django.urls import reverse
 
-from localoffer.feedback.actions.respond import CONTACT_RETENTION_DAYS
+from localoffer.feedback.actions import CONTACT_RETENTION_DAYS
 from localoffer.feedback.safeguarding import has_safeguarding_mailbox
 from localoffer.models import Comment, SafeguardingAlert
 from localoffer.models.feedback import READ_TODAY

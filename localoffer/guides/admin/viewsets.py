@@ -1,28 +1,32 @@
-"""The list of guides."""
+"""The list of guides, and the task for those that are overdue for review."""
 
+from collections.abc import Iterator
+from datetime import date
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.http import HttpRequest
+from django.urls import reverse
 from wagtail.admin import menu
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables.pages import PageStatusColumn, PageTitleColumn
 from wagtail.admin.viewsets.pages import PageListingViewSet
 from wagtail.permissions import policy_registry
 
-from localoffer.guides.admin.home_tasks import match_overdue
 from localoffer.listings.link_checker import guides_with_broken_links
 from localoffer.models import GuidePage
+from localoffer.ui.home_tasks import build_task, cache_tasks, describe_count
 from localoffer.ui.tables import DayColumn
 from localoffer.ui.views import RadioFilter
 from signpost import settable_clock
+from signpost.home.tasks import Group, TaskRow
 from signpost.pages.viewsets import PageTypeIndexView
 
 
 def _filter_by_task(guides: QuerySet[GuidePage], name: str, task: str) -> QuerySet[GuidePage]:
     if task == "links":
         return guides.filter(live=True, pk__in=guides_with_broken_links())
-    return guides.filter(match_overdue(settable_clock.today()))
+    return guides.filter(_match_overdue(settable_clock.today()))
 
 
 class GuideFilterSet(WagtailFilterSet):
@@ -60,3 +64,15 @@ class GuideListingViewSet(PageListingViewSet):
     def get_index_view_kwargs(self, **kwargs: Any) -> dict[str, Any]:
         template_name = "localoffer/admin/guides/index_results.html"
         return super().get_index_view_kwargs(results_template_name=template_name, **kwargs)
+
+
+def _match_overdue(today: date) -> Q:
+    return Q(live=True, review_by__lt=today)
+
+
+@cache_tasks
+def find_tasks(today: date) -> Iterator[TaskRow]:
+    url = f"{reverse('guides:index')}?to_do=review"
+    if count := GuidePage.objects.filter(_match_overdue(today)).count():
+        context = describe_count(count, "guide", "overdue for review")
+        yield build_task(Group.LATE, "Review older guides", context, "Review guides", url)

@@ -20,12 +20,12 @@ from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing
 from localoffer.imports.values.text import collapse_whitespace
 from localoffer.imports.writer.batch import LISTINGS_PER_TRANSACTION, Batch
+from localoffer.imports.writer.change_set import UNCHANGED, ComparisonResult, ReviewChoices
 from localoffer.imports.writer.privacy import (
     ADDRESS_HIDDEN_MESSAGE,
     LISTING_HIDDEN_MESSAGE,
     hide_confidential_addresses,
 )
-from localoffer.imports.writer.results import UNCHANGED, ComparisonResult, ReviewChoices
 from localoffer.listings.change_log import record_changes
 from localoffer.listings.edits.consent import record_consent
 from localoffer.listings.edits.undo_log import Changed, Created
@@ -44,7 +44,7 @@ from localoffer.models import (
     Status,
 )
 from localoffer.models.services.merge import get_current_listing_id
-from localoffer.reviews.actions.date_conflicts import withdraw_date_flags
+from localoffer.reviews.actions.flag import withdraw_date_flags
 from localoffer.suggestions.suggester import Suggester
 from signpost import settable_clock
 from signpost.caching.table_versions import ignore_other_writers

@@ -1,4 +1,4 @@
-"""Build an import plan: a preview of a source's changes for an editor to review."""
+"""Build an import plan, which previews a source's changes, and keep it up to date with the editor's answers."""
 
 import hashlib
 import json
@@ -15,23 +15,22 @@ from django.utils import timezone
 
 from localoffer.exceptions import ActionError
 from localoffer.imports.actions.hide import hide_before_review
-from localoffer.imports.duplicates import DuplicateFinder, is_near_certain
+from localoffer.imports.duplicates import DuplicateFinder, RepeatFinder, is_near_certain
 from localoffer.imports.exceptions import InvalidRowError
 from localoffer.imports.feeds.client import FeedClient
 from localoffer.imports.formats import csv_table, outpost_csv
 from localoffer.imports.formats.csv_table import UnmappedColumnsError
 from localoffer.imports.formats.table.columns import SKIP
 from localoffer.imports.formats.warnings import WarningLog
-from localoffer.imports.preview.categories import CategoryCollector
+from localoffer.imports.preview.categories import CategoryCollector, load_answered_terms
 from localoffer.imports.preview.facts import FactFinder
-from localoffer.imports.preview.repeats import RepeatFinder
 from localoffer.imports.reader import BATCH_SIZE, ListingReader, ParsedRow, parse_listing
 from localoffer.imports.sources import download_csv, rows
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing
 from localoffer.imports.values.text import collapse_whitespace
 from localoffer.imports.writer.batch import Batch
-from localoffer.imports.writer.results import ComparisonResult
+from localoffer.imports.writer.change_set import ComparisonResult
 from localoffer.listings.diff import format_value
 from localoffer.listings.imports.spreadsheet import read_spreadsheet
 from localoffer.models import Choice, ImportPlan, Outcome, PlanRow, PlanState, Rhythm, RowKind, Source, SourceRecord
@@ -229,7 +228,7 @@ def build_gone_row(plan: ImportPlan, record: SourceRecord, **values: Any) -> Pla
     )
 
 
-def set_facts(row: PlanRow, listing: Listing, fact_finder: FactFinder) -> None:
+def _set_facts(row: PlanRow, listing: Listing, fact_finder: FactFinder) -> None:
     """Set the row's facts and rank, without saving."""
     row.problems = len(row.warnings)
     if row.kind == RowKind.ADD:
@@ -279,7 +278,7 @@ class _PlanBuilder:
                 if result.is_new:
                     row.duplicates += repeats[row.source_id]
                 row.warnings = result.listing.warnings
-                set_facts(row, result.listing, self.fact_finder)
+                _set_facts(row, result.listing, self.fact_finder)
                 planned.append(row)
             self.plan.rows_read += len(parsed)
             planned = self._exclude_skipped(planned)
@@ -360,3 +359,43 @@ class _PlanBuilder:
         for batch in batched(gone, BATCH_SIZE):
             self._save_rows(batch)
         self.plan.gone = len(gone)
+
+
+@ignore_other_writers()
+def refresh_plan(plan: ImportPlan) -> None:
+    source = plan.source.name
+    terms = load_answered_terms(plan)
+    suggester = Suggester() if plan.accepts_suggestions else None
+    fact_finder = FactFinder(terms)
+    stored_plan = ImportPlan.objects.filter(pk=plan.pk)
+    keys = list(plan.rows.filter(kind__in=(RowKind.ADD, RowKind.CHANGE)).values_list("pk", flat=True))
+    rows_read = 0
+    for batch_keys in batched(keys, BATCH_SIZE):
+        rows = {row.source_id: row for row in plan.rows.filter(pk__in=batch_keys)}
+        listings = []
+        for row in rows.values():
+            with suppress(InvalidRowError):  # applying the row reports it
+                listings.append(parse_listing(row.row or {}, terms=terms, source=source))
+        batch = Batch(listings, source, terms, lock=False, suggester=suggester)
+        batch.compare()
+        for result in batch.results:
+            row = rows[result.listing.source_id]
+            _replace_differences(row, result)
+            _set_facts(row, result.listing, fact_finder)
+        rows_read += len(rows)
+        with batch_transaction():
+            PlanRow.objects.bulk_update(rows.values(), ["differences", "is_guarded", "facts", "problems"])
+            stored_plan.update(rows_read=rows_read)
+    stored_plan.filter(state=PlanState.READING).update(state=PlanState.WAITING)
+
+
+def _replace_differences(row: PlanRow, result: ComparisonResult) -> None:
+    """Keep the editor's choice for each field, unless it was edited here after they chose."""
+    chosen = {
+        (difference["key"], difference["old"], difference["guard"]): difference["taken"]
+        for difference in row.differences
+    }
+    row.differences = [difference.to_json() for difference in result.differences]
+    for stored in row.differences:
+        stored["taken"] = chosen.get((stored["key"], stored["old"], stored["guard"]), stored["taken"])
+    row.is_guarded = any(difference.guard for difference in result.differences)

@@ -21,13 +21,13 @@ from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing
 from localoffer.imports.values.text import collapse_whitespace
 from localoffer.imports.writer.batch import LISTINGS_PER_TRANSACTION, Batch
-from localoffer.imports.writer.results import ADDED, CHANGED, UNCHANGED
+from localoffer.imports.writer.change_set import ADDED, CHANGED, UNCHANGED
 from localoffer.listings.change_log import record_changes
 from localoffer.listings.edits.consent import contacts_without_consent
 from localoffer.listings.edits.undo_log import Changed
 from localoffer.listings.provenance import IMPORTED, import_change_reason
 from localoffer.models import ImportPlan, Outcome, PlanRow, PlanState, Source, SourceRecord
-from localoffer.reviews.actions.date_conflicts import withdraw_date_flags
+from localoffer.reviews.actions.flag import withdraw_date_flags
 from localoffer.suggestions.suggester import Suggester
 from signpost import settable_clock
 from signpost.caching.table_versions import ignore_other_writers

@@ -15,11 +15,11 @@ from django.utils import timezone
 from localoffer.exceptions import ActionError
 from localoffer.imports.actions.apply import PlanStateError
 from localoffer.imports.preview.categories import delete_mappings
-from localoffer.imports.writer.tables import PARTS, PLACE_PARTS, WRITE_ORDER
+from localoffer.imports.writer.stored_rows import PARTS, PLACE_PARTS, WRITE_ORDER
 from localoffer.listings.change_log import record_changes
-from localoffer.listings.edits.bulk_history import create_with_history, delete_with_history, update_with_history
 from localoffer.listings.edits.consent import record_consent_changes
 from localoffer.listings.edits.undo_log import parse_values
+from localoffer.listings.edits.writer import create_with_history, delete_with_history, update_with_history
 from localoffer.listings.imports.spreadsheet import is_unaffected_by_later_edits
 from localoffer.listings.imports.venues import find_affected_listings
 from localoffer.listings.provenance import DATES_CHECKED, IMPORTED, UNDONE, bulk_change_reason, import_change_reason

@@ -1,5 +1,7 @@
-"""The list of imports, and the URLs of the import screens."""
+"""The list of imports, the task for those that await a decision, and the URLs of the import screens."""
 
+from collections.abc import Iterator
+from datetime import date
 from typing import Any
 
 from django.urls import URLPattern, path, reverse
@@ -8,13 +10,16 @@ from wagtail.admin.ui.tables import Column, DateColumn
 from wagtail.admin.views import generic
 from wagtail.admin.widgets.button import HeaderButton
 
+from localoffer.imports.actions.plan import UNDECIDED
 from localoffer.imports.admin.confirm import ApplyView, AskAgainView, DiscardView, UndoView
 from localoffer.imports.admin.preview import PlanView
 from localoffer.imports.admin.upload import ColumnsView, EditedSpreadsheetView, NewImportView
 from localoffer.listings.admin.queues import INDEX_TITLE, TIMES
 from localoffer.models import ImportPlan
 from localoffer.schools.admin import SchoolImportView
+from localoffer.ui.home_tasks import build_task, cache_tasks, describe_count
 from localoffer.ui.views import WorkListViewSet, WorkTitleColumn, can_open
+from signpost.home.tasks import Group, TaskRow
 
 
 class ImportIndexView(generic.IndexView):
@@ -75,3 +80,12 @@ class ImportViewSet(WorkListViewSet):
             path("results/", self.index_results_view, name="index_results"),
             *(path(route, self.construct_view(view), name=name) for route, name, view in views),
         ]
+
+
+@cache_tasks
+def find_tasks(today: date) -> Iterator[TaskRow]:
+    if count := ImportPlan.objects.filter(state__in=UNDECIDED).count():
+        context = describe_count(count, "import", "to review")
+        yield build_task(
+            Group.HOUSEKEEPING, "Apply or discard imports", context, "Review imports", reverse("imports:index")
+        )

@@ -15,7 +15,7 @@ from pydantic import AfterValidator, BeforeValidator, Field, ValidateAs
 from pydantic_core import PydanticCustomError, PydanticKnownError
 
 from localoffer.imports.formats.record import Record, Unusable
-from localoffer.imports.values.phones import correct_phones
+from localoffer.imports.values.contacts import correct_phones
 from localoffer.imports.values.text import collapse_whitespace, strip_markup
 from localoffer.lib.values.ages import MAX_AGE
 from localoffer.listing_fields import ListingField

@@ -7,7 +7,7 @@ from localoffer.imports.preview.outlook import get_topics, is_hidden_by_type
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing
 from localoffer.listings.cards import format_times
-from localoffer.listings.open_activities import ACTIVITY_KINDS
+from localoffer.listings.selectors import ACTIVITY_KINDS
 from localoffer.listings.sessions import is_local
 from localoffer.models import Contact, Kind, Location, LocationType, Schedule, Status
 from localoffer.models.locations import outcode_of

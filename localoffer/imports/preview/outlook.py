@@ -2,7 +2,7 @@
 
 from localoffer.imports.types import Listing, Values
 from localoffer.listings.edits.undo_log import parse_values
-from localoffer.listings.open_activities import ACTIVITY_KINDS
+from localoffer.listings.selectors import ACTIVITY_KINDS
 from localoffer.models import Kind, Schedule, Season, Status
 from localoffer.schedules.holiday_schemes import can_be_holiday_scheme
 from localoffer.schedules.opening_hours import are_sessions

@@ -1,4 +1,8 @@
-"""Turn a source's text into plain text."""
+"""Turn a source's HTML or Markdown into plain text.
+
+Most imported text is not Markdown, so a parser would lose too much: the stars of “2*3*4”, a footnote's star, or the
+underscores of a URL. Only marks that can be nothing else are removed.
+"""
 
 import html
 import re
@@ -6,9 +10,28 @@ import unicodedata
 
 import nh3
 
-from localoffer.imports.values.markdown import strip_markdown
 from localoffer.lib.text import strip_control_characters
 
+_WORD_START = r"""(?<![^\s(\["“‘'])"""
+_EMPHASIS = (
+    re.compile(rf"{_WORD_START}(\*)(?![\s*])(?P<words>[^*\n]+)(?<!\s)\1(?![\w*])"),
+    re.compile(rf"{_WORD_START}(\*{{2,3}})(?![\s*])(?P<words>[^*\n]+)\1(?!\*)"),
+    re.compile(rf"{_WORD_START}(__?)(?![\s_])(?P<words>[^_\n]+)(?<!\s)\1(?![\w@/])"),
+)
+_LINK = re.compile(
+    r"!?\[(?P<words>[^\[\]\n]*)\]"
+    r"\((?:mailto:|tel:|(?=https?://|www\.|/))(?P<address>(?:[^\s()]|\([^\s()]*\))+)"
+    r'(?: "[^"\n]*")?\)'
+)
+_HEADINGS = (
+    re.compile(r"^(?:#{2,6} *(?=\w)|# +(?=[A-Z\d]))(?P<words>.*)", re.MULTILINE),
+    # Without a space, it must differ from a hashtag: a plain word starts it, it is not a sentence, and text follows.
+    re.compile(r"^#(?P<words>(?:[A-Z][a-z]+|[A-Z]+s?)\b[^#.!\n]*)$(?=\s+[^\s#])", re.MULTILINE),
+)
+# One starred line may be a footnote.
+_BULLETS = re.compile(r"(?:^ *\* .*\n?){2,}", re.MULTILINE)
+_BULLET = re.compile(r"^( *)\* ", re.MULTILINE)
+_ANY_MARK = re.compile(r"[#*_\[]")
 BLOCKS = re.compile(r"<\s*(?:/\s*(?:p|div|ul|ol|h[1-6]|tr|table|section)|br\s*/?)\s*>", re.IGNORECASE)
 ITEMS = re.compile(r"<\s*li\b[^>]*>", re.IGNORECASE)
 # Evidence that text is HTML: a closing tag, a tag with an attribute, a comment, or a tag that is often left open.
@@ -30,7 +53,7 @@ def strip_markup(text: str) -> str:
     """
     text = unicodedata.normalize("NFC", text)
     if text.isprintable() and "<" not in text and "&" not in text:
-        return strip_markdown(text.strip())
+        return _strip_markdown(text.strip())
     text = strip_control_characters(text.replace("\r\n", "\n").replace("\r", "\n"))
     text = text.encode("utf-8", "replace").decode("utf-8")
     if MARKUP.search(text):
@@ -39,8 +62,28 @@ def strip_markup(text: str) -> str:
         text = re.sub(r"[ \t]*\n(?:[ \t]*\n)+", "\n\n", html.unescape(text))
     elif "&" in text:
         text = ENTITY.sub(lambda entity: html.unescape(entity[0]), text)
-    return strip_markdown(strip_control_characters(text).strip())
+    return _strip_markdown(strip_control_characters(text).strip())
 
 
 def collapse_whitespace(text: str) -> str:
     return " ".join(text.split())
+
+
+def _strip_markdown(text: str) -> str:
+    """Return text without the marks of headings, emphasis and links. A link's address follows its words."""
+    if not _ANY_MARK.search(text):
+        return text
+    for pattern in _EMPHASIS:
+        text = pattern.sub(r"\g<words>", text)
+    for pattern in _HEADINGS:
+        text = pattern.sub(lambda heading: heading["words"].rstrip("# "), text)
+    text = _BULLETS.sub(lambda items: _BULLET.sub(r"\1- ", items[0]), text)
+    return _LINK.sub(_describe_link, text)
+
+
+def _describe_link(link: re.Match[str]) -> str:
+    words = link["words"].strip()
+    address = link["address"]
+    if words in ("", address):
+        return address
+    return f"{words} ({address})"

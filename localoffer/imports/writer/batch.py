@@ -11,7 +11,7 @@ from django.db import models
 from localoffer.imports.exceptions import InvalidRowError
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import HIDDEN_ADDRESSES, Listing
-from localoffer.imports.writer.change_set import ChangeSet
+from localoffer.imports.writer.change_set import UNCHANGED, ChangeSet, ComparisonResult, ReviewChoices
 from localoffer.imports.writer.comparison import Comparison
 from localoffer.imports.writer.merged import (
     HIDDEN_DIFFERENCE,
@@ -21,13 +21,11 @@ from localoffer.imports.writer.merged import (
     hides_more,
 )
 from localoffer.imports.writer.privacy import hide_confidential_addresses
-from localoffer.imports.writer.results import UNCHANGED, ComparisonResult, ReviewChoices
-from localoffer.imports.writer.stored_rows import StoredRows
+from localoffer.imports.writer.stored_rows import WRITE_ORDER, StoredRows
 from localoffer.imports.writer.suggestions import build_suggestion_digests, suggest_for
-from localoffer.imports.writer.tables import WRITE_ORDER
 from localoffer.listings.diff import Difference, format_value
-from localoffer.listings.edits.bulk_history import create_with_history, update_with_history
 from localoffer.listings.edits.undo_log import Changed, Created
+from localoffer.listings.edits.writer import create_with_history, update_with_history
 from localoffer.listings.provenance import IMPORTED
 from localoffer.models import (
     Confirmation,

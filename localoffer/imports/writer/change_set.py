@@ -2,23 +2,70 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
 from itertools import zip_longest
 from typing import Any
 from uuid import UUID
 
 from django.db import models
 
-from localoffer.imports.types import Values
-from localoffer.imports.writer.results import ComparisonResult, ReviewChoices
-from localoffer.imports.writer.stored_rows import StoredRows, group_by
-from localoffer.imports.writer.tables import PARENT_FIELDS
+from localoffer.imports.types import Listing, Values
+from localoffer.imports.writer.stored_rows import PARENT_FIELDS, StoredRows, group_by
 from localoffer.listings.diff import Difference, field_label, field_values, format_rows, format_schedules, format_value
-from localoffer.listings.edits.undo_log import Changed, Created, Removed
+from localoffer.listings.edits.undo_log import Changed, Created, Entry, Removed
 from localoffer.listings.provenance import WHOLE, get_manually_cancelled_dates
 from localoffer.models import Confirmation, Contact, Schedule, ServiceTerm
 from localoffer.models.services.availability import WAIT_FIELDS
 
+ADDED = "added"
+CHANGED = "changed"
+UNCHANGED = "unchanged"
 EDITED_LOCALLY = "Checked or edited locally"
+
+
+@dataclass(frozen=True, slots=True)
+class ReviewChoices:
+    """An editor's choices for one listing.
+
+    `accepted` maps each accepted difference to the old value that the editor saw. `skipped` holds the rejected keys, and
+    `overridden` those accepted despite a local edit or confirmation.
+    """
+
+    accepted: Mapping[str, str] = field(default_factory=dict)
+    skipped: frozenset[str] = frozenset()
+    overridden: frozenset[str] = frozenset()
+
+
+@dataclass(slots=True)
+class ComparisonResult:
+    """The result of comparing an incoming listing with the stored one."""
+
+    listing: Listing
+    is_new: bool = False
+    is_written: bool = False
+    # A description of the local confirmation, if there is one.
+    confirmed: str = ""
+    differences: list[Difference] = field(default_factory=list)
+    # Fields that were neither applied nor skipped by an editor. The next import compares them again.
+    pending: set[str] = field(default_factory=set)
+    # Accepted fields that were not applied, because they were edited after the preview.
+    stale_fields: list[str] = field(default_factory=list)
+    # Whether an address was made confidential in addition to the accepted changes.
+    is_hidden: bool = False
+    # Whether the source has just hidden a listing that was public.
+    is_unpublished: bool = False
+    journal: list[Entry] = field(default_factory=list)
+    previous_digests: dict[str, str] | None = None
+
+    @property
+    def is_reportable(self) -> bool:
+        return self.is_new or self.is_written or bool(self.differences)
+
+    @property
+    def outcome(self) -> str:
+        if self.is_new:
+            return ADDED
+        return CHANGED if self.is_written else UNCHANGED
 
 
 class ChangeSet:

@@ -11,17 +11,14 @@ from django.db import models
 from localoffer.imports.formats.base import derive_uuid
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import VISIBLE_TO, Listing, PlaceRow, Values
-from localoffer.imports.writer.change_set import EDITED_LOCALLY, ChangeSet
+from localoffer.imports.writer.change_set import EDITED_LOCALLY, ChangeSet, ComparisonResult
 from localoffer.imports.writer.nameless_contacts import split_numbers, sync_numbers
-from localoffer.imports.writer.results import ComparisonResult
-from localoffer.imports.writer.school_facts import compare_school
 from localoffer.imports.writer.stated_price import StatedPrice
-from localoffer.imports.writer.stored_rows import group_by
+from localoffer.imports.writer.stored_rows import LOCATION_FIELDS, PARTS, PLACE_PARTS, group_by
 from localoffer.imports.writer.suggestions import compare_suggestions, get_suggested_term_ids
-from localoffer.imports.writer.tables import LOCATION_FIELDS, PARTS, PLACE_PARTS
 from localoffer.imports.writer.time_answers import TimeAnswers
 from localoffer.lib.tokens import digest
-from localoffer.listings.diff import Difference, format_value
+from localoffer.listings.diff import Difference, field_label, format_value
 from localoffer.listings.edits.undo_log import Created, Removed
 from localoffer.models import (
     AccessFact,
@@ -29,6 +26,9 @@ from localoffer.models import (
     Location,
     Organization,
     OrganizationIdentifier,
+    School,
+    SchoolPhase,
+    SchoolType,
     Service,
     ServiceAtLocation,
     ServiceTerm,
@@ -36,6 +36,7 @@ from localoffer.models import (
     Way,
 )
 from localoffer.models.services.choices import PUBLIC_STATUSES
+from localoffer.models.services.school import NEED_TERMS
 
 CHECKED = ("checked_on", "checked_by", "checked_role")
 CONFIDENTIAL_ADDRESS_GUARD = "The venue’s address is confidential"
@@ -157,7 +158,7 @@ class Comparison:
         if "terms" in changed:
             self._terms(listing, service)
         if listing.school and "school" in changed:
-            compare_school(service, listing.school, self.changes, self.terms)
+            _compare_school(service, listing.school, self.changes, self.terms)
         if "places" in changed and listing.school and self.stored.venues.get(service.pk):
             self._school_address(listing.places or [])
         elif "places" in changed:
@@ -373,3 +374,38 @@ def _default(model: type[models.Model], name: str) -> Any:
 
 def _names(model: type[models.Model]) -> set[str]:
     return {field.name for field in model._meta.concrete_fields}
+
+
+def _compare_school(service: Service, facts: Values, changes: ChangeSet, terms: Terms) -> None:
+    """Queue the changes. Nobody edits these facts locally, so they never conflict. Skipped ones are offered again."""
+    school = changes.stored.schools.get(service.pk)
+    if facts["type"] == SchoolType.MAINSTREAM and facts.get("base", school and school.base):
+        facts = facts | {"type": SchoolType.MAINSTREAM_WITH_BASE.value}
+    before = _get_term_ids(school, terms) if school else set()
+    if school is None:
+        school = School(service=service, **facts)
+        changes.create(school, on=service)
+    for field in School._meta.concrete_fields:
+        name = field.name
+        if name in facts and facts[name] != getattr(school, name):
+            old = format_value(getattr(school, name), field)
+            new = format_value(facts[name], field)
+            if changes.should_apply(f"school.{name}", field_label(School, name), old, new, ""):
+                changes.set_values(school, {name: facts[name]})
+            else:
+                changes.current.pending.add("school")
+    after = _get_term_ids(school, terms)
+    links = {link.term_id: link for link in changes.stored.term_links.get(service.pk, ())}
+    for term in sorted(after - before - links.keys()):
+        changes.create(ServiceTerm(service=service, term_id=term), on=service)
+    for term in (before - after) & links.keys():
+        changes.remove(links[term])
+
+
+def _get_term_ids(school: School, terms: Terms) -> set[int]:
+    topics = ["alternative-provision" if school.type == SchoolType.ALTERNATIVE_PROVISION else "schools-and-colleges"]
+    if school.phase == SchoolPhase.NURSERY:
+        topics.append("early-years-and-childcare")
+    found = [terms.find(code, ("topic",)) for code in topics]
+    found += [terms.find(NEED_TERMS[need], ("need",)) for need in school.needs if need in NEED_TERMS]
+    return {terms.ids[term] for term in found if term}

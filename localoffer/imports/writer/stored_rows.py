@@ -1,4 +1,4 @@
-"""Load the stored rows that a batch is compared with, in a few queries."""
+"""The models and fields that an import writes, and their stored rows, which a batch loads in a few queries."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -8,20 +8,60 @@ from uuid import UUID
 from django.db import models
 
 from localoffer.imports.types import Listing
-from localoffer.imports.writer.tables import LOCATION_FIELDS, PARTS, PLACE_PARTS
 from localoffer.listings.provenance import WHOLE, get_manually_edited_fields
 from localoffer.models import (
     AccessFact,
     Confirmation,
+    Contact,
+    CostOption,
     Flag,
+    Language,
     Location,
     Organization,
     OrganizationIdentifier,
+    Phone,
+    Schedule,
     School,
     Service,
+    ServiceAnswer,
+    ServiceArea,
     ServiceAtLocation,
     ServiceTerm,
     Way,
+)
+
+PARTS: dict[str, type[models.Model]] = {
+    "schedules": Schedule,
+    "cost_options": CostOption,
+    "contacts": Contact,
+    "phones": Phone,
+    "languages": Language,
+    "service_areas": ServiceArea,
+    "answers": ServiceAnswer,
+}
+PLACE_PARTS = ("schedules", "cost_options", "contacts", "phones")
+# The name of the foreign key by which a child row belongs to each model.
+PARENT_FIELDS: dict[type[models.Model], str] = {
+    Service: "service",
+    ServiceAtLocation: "service_at_location",
+    Organization: "organization",
+    Location: "location",
+}
+LOCATION_FIELDS = (
+    "name", "description", "location_type", "latitude", "longitude", "external_identifier", "external_identifier_type",
+    "address_id", "attention", "address_1", "city", "region", "state_province", "postal_code", "country", "extra",
+)  # fmt: skip
+# Written in this order, since the later ones point to the earlier ones.
+WRITE_ORDER: tuple[type[models.Model], ...] = (
+    Organization,
+    OrganizationIdentifier,
+    Location,
+    AccessFact,
+    Service,
+    School,
+    ServiceTerm,
+    ServiceAtLocation,
+    *PARTS.values(),
 )
 
 

@@ -4,7 +4,7 @@ from typing import NamedTuple
 from uuid import UUID
 
 from localoffer.listings.access.evidence import Evidence, gather_evidence, get_current_places
-from localoffer.listings.access.joining_evidence import gather_joining
+from localoffer.listings.access.joining import gather_joining
 from localoffer.models import Location, Service, SourceRecord
 from localoffer.models.services.listing import ServiceQuerySet
 from signpost.caching.lookups import cache_until_changed

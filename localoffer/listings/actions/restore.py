@@ -5,7 +5,8 @@ other listing uses. It excludes confirmations, status, waiting list, cancelled d
 named, which have their own actions.
 """
 
-from collections.abc import Iterable
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
@@ -19,7 +20,6 @@ from localoffer.exceptions import ActionError
 from localoffer.lib import clusters
 from localoffer.lib.contacts import is_personal_name
 from localoffer.lib.values.prices import is_price, read_price
-from localoffer.listings.history import Save, find_changes
 from localoffer.models import (
     AccessFact,
     Contact,
@@ -42,6 +42,11 @@ from localoffer.schedules.calendar_dates import NO_TIMES
 from localoffer.taxonomy.actions import resolve_merged_links, resolve_merged_points
 from signpost.dates import format_date, format_time
 
+Save = tuple[datetime, int | None, str]  # (second, user ID, reason)
+Content = dict[str, Any]  # a row's values, by field name
+
+# For these the fields are named. For a child row, such as a price, its type says enough.
+MAIN_RECORDS = (Service, Location, Organization)
 UNVERSIONED_FIELDS = {
     "id", "slug", "status", "is_about_danger", "checked_on", "checked_by", "checked_role", "flagged_on", "hidden_on", "suspended_on",
     *WAIT_FIELDS, "assured_date", "assurer_email", "source", "source_id", "source_modified_at", "unmapped_terms", "extra",
@@ -95,7 +100,7 @@ def group_revisions(histories: Iterable[tuple[type[models.Model], Any]]) -> list
     """Return revisions from each model's history rows, newest first, grouped by second, user and reason."""
     changes: dict[Save, list[str]] = {}
     for model, rows in histories:
-        for save, names in find_changes(model, rows):
+        for save, names in _find_changes(model, rows):
             changes.setdefault(save, []).extend(names)
     revisions = [Revision(*save, what=tuple(dict.fromkeys(names))) for save, names in changes.items() if names]
     return sorted(revisions, key=lambda revision: revision.at, reverse=True)[:MAX_REVISIONS]
@@ -298,3 +303,41 @@ def _restore_rows(current: models.QuerySet[Any], restored: list[Any], by: Abstra
 
 def _has_same_values(old: models.Model, new: models.Model) -> bool:
     return all(getattr(old, field.attname) == getattr(new, field.attname) for field in new._meta.concrete_fields)
+
+
+def _find_changes(model: type[models.Model], history: Any) -> Iterator[tuple[Save, list[str]]]:
+    """Yield each save in the `history` rows of `model`, with the names of what it changed."""
+    fields = [field for field in model._meta.concrete_fields if _is_content(field)]
+    saves: dict[Save, list[Any]] = defaultdict(list)
+    for entry in history.order_by("history_date", "history_id"):
+        second = entry.history_date.replace(microsecond=0)
+        saves[second, entry.history_user_id, entry.history_change_reason or ""].append(entry)
+    rows: dict[object, Content] = {}
+    for save, entries in saves.items():
+        before = list(rows.values())
+        for entry in entries:
+            rows[entry.id] = {field.name: _normalise(getattr(entry, field.attname)) for field in fields}
+            if entry.history_type == "-":
+                del rows[entry.id]
+        yield save, _name_changes(model, fields, before, list(rows.values()))
+
+
+def _is_content(field: models.Field) -> bool:
+    return not field.primary_key and not getattr(field, "auto_now", False)
+
+
+def _normalise(value: Any) -> Any:
+    """Ignore what a form does to text that nobody edited."""
+    if isinstance(value, str):
+        return value.replace("\r\n", "\n").strip() or None
+    return value
+
+
+def _name_changes(
+    model: type[models.Model], fields: list[models.Field], before: list[Content], after: list[Content]
+) -> list[str]:
+    if len(before) == len(after) and all(before.count(row) == after.count(row) for row in after):
+        return []
+    if model in MAIN_RECORDS and before and after:
+        return [str(field.verbose_name) for field in fields if before[0][field.name] != after[0][field.name]]
+    return [str(model._meta.verbose_name)]

@@ -12,12 +12,12 @@ from localoffer import text_checks
 from localoffer.listings.access.selectors import find_unchecked_listings
 from localoffer.listings.freshness import load_rules
 from localoffer.listings.link_checker import listings_with_broken_links
+from localoffer.listings.selectors import match_waits_to_check
 from localoffer.models import Contact, Service, ServiceTerm, SourceRecord, Term
 from localoffer.models.services.availability import match_out_of_date
 from localoffer.models.services.listing import IS_PUBLISHED, IS_PUBLISHED_OR_HIDDEN, IS_REGISTER_ONLY, is_over
 from localoffer.schedules.unsure import match_unsure_listings
 from localoffer.ui.home_tasks import build_task, describe_count
-from localoffer.waiting_times.reminders import match_waits_to_check
 from signpost.caching.lookups import cache_until_changed
 from signpost.home.tasks import Group, TaskRow
 

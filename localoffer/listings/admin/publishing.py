@@ -10,8 +10,8 @@ from django.urls import reverse
 from wagtail.admin import messages
 from wagtail.admin.utils import get_valid_next_url_from_request, set_query_params
 
-from localoffer.listings.admin.form.listing import ListingForm
-from localoffer.listings.open_activities import ACTIVITY_KINDS
+from localoffer.listings.admin.form import ListingForm
+from localoffer.listings.selectors import ACTIVITY_KINDS
 from localoffer.models import Location, LocationType, Service, Status
 from localoffer.models.services.choices import PUBLIC_STATUSES
 from localoffer.reviews.admin.confirm import CONFIRM

@@ -7,8 +7,7 @@ from wagtail.admin.panels import FieldPanel, FieldRowPanel, ObjectList
 from wagtail.admin.ui.tables import BooleanColumn
 from wagtail.admin.views import generic
 
-from localoffer.listings.admin.check_access.panels import AccessLinksPanel
-from localoffer.listings.admin.form.layout import PARTS
+from localoffer.listings.admin.form import PARTS, AccessLinksPanel
 from localoffer.listings.admin.versions import RecordHistoryMixin
 from localoffer.models import Location, ServiceAtLocation
 from localoffer.privacy.admin import PrivacyWarningMixin

@@ -1,17 +1,18 @@
-"""Admin views for listings: the index, and the create and edit forms."""
+"""Admin views for listings: the index and its filters, and the create and edit forms."""
 
 import csv
 from codecs import BOM_UTF8
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import IO, Any
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import URLPattern, path, reverse
 from django.utils.functional import cached_property
 from django.utils.http import urlencode
 from django.views.generic import View
+from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.menus import MenuItem
 from wagtail.admin.ui.tables import BaseColumn, BulkActionsCheckboxColumn, ButtonsColumnMixin, Column, TitleColumn
 from wagtail.admin.utils import set_query_params
@@ -21,23 +22,97 @@ from wagtail.admin.widgets.button import Button, HeaderButton
 
 from localoffer.calendars.admin import FOLLOW, FollowView
 from localoffer.listings.admin.bulk_actions import get_bulk_action_buttons
-from localoffer.listings.admin.filters import ServiceFilterSet
-from localoffer.listings.admin.form.layout import LISTING_PANELS
+from localoffer.listings.admin.form import LISTING_PANELS
+from localoffer.listings.admin.home_tasks import LISTINGS, get_task_condition
 from localoffer.listings.admin.publishing import PublishingMixin
 from localoffer.listings.admin.suspensions import SUSPEND, SUSPENDED, SuspendView
 from localoffer.listings.admin.versions import VersionsView
 from localoffer.listings.exports import export_rows, write_workbook
 from localoffer.merging.admin import MERGE, MergeView, UndoMergeView
-from localoffer.models import Service
+from localoffer.models import Contact, Phone, Schedule, Service, ServiceAtLocation, ServiceTerm, SourceRecord, Term
+from localoffer.models.services.choices import TYPE_CHOICES
+from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.privacy.admin import PrivacyWarningMixin
 from localoffer.providers.preview import preview_page
 from localoffer.reviews.admin.confirm import CONFIRM, ConfirmView, WithdrawView
 from localoffer.reviews.admin.flag import FLAG_LABEL, REVIEW_FLAGS_LABEL, FlagView, ResolveFlagsView
-from localoffer.schedules.admin.sessions.preview import preview_session
+from localoffer.schedules.admin.sessions import preview_session
 from localoffer.ui.tables import DayColumn
-from localoffer.ui.views import BaseAdminView, ListViewSet, MergedListingRedirectMixin
-from localoffer.waiting_times.admin import views as waiting_times
+from localoffer.ui.views import BaseAdminView, ListViewSet, MergedListingRedirectMixin, RadioFilter
+from localoffer.waiting_times import admin as waiting_times
+from signpost import settable_clock
 from signpost.tables.csv_safety import escape_formula
+
+NO_SOURCE = "-"
+
+
+def _list_terms(vocabulary: str) -> list[tuple[str, str]]:
+    return list(Term.objects.of(vocabulary).order_by("name").values_list("code", "name"))
+
+
+def _list_sources() -> list[tuple[str, str]]:
+    names = SourceRecord.objects.order_by("source").values_list("source", "source").distinct()
+    return [(NO_SOURCE, "Added here"), *names]
+
+
+def _has_term(vocabulary: str) -> Q:
+    return Q(pk__in=ServiceTerm.objects.filter(term__vocabulary__code=vocabulary).values("service"))
+
+
+def _has_part(parts: QuerySet[Any]) -> Q:
+    """Match listings that have one of `parts`, themselves or at a venue."""
+    own = parts.exclude(service=None).values("service")
+    at_venues = parts.filter(service=None).values("service_at_location__service")
+    return Q(pk__in=own) | Q(pk__in=at_venues)
+
+
+def _has_public_contact() -> Q:
+    contacts = Contact.objects.exclude(is_personal=True, agreed_on=None).exclude(phone="", email="")
+    return ~Q(email="", url="") | _has_part(Phone.objects.all()) | _has_part(contacts)
+
+
+# The label and condition for each thing that a listing can lack.
+MISSING: dict[str, tuple[str, Callable[[], Q]]] = {
+    "topic": ("Topic", lambda: ~_has_term("topic")),
+    "need": ("Need", lambda: ~_has_term("need")),
+    "place": ("Venue", lambda: ~Q(pk__in=ServiceAtLocation.objects.values("service"))),
+    "dates": ("Dates or times", lambda: ~_has_part(Schedule.objects.exclude(freq="", valid_from=None, dtstart=None))),
+    "contact": ("Public contact details", lambda: ~_has_public_contact()),
+    "consent": ("Consent for a contact", lambda: _has_part(Contact.objects.filter(is_personal=True, agreed_on=None))),
+    "description": ("Description", lambda: Q(description="")),
+    "ages": ("Ages", lambda: Q(minimum_age=None, maximum_age=None)),
+}
+
+
+class ServiceFilterSet(WagtailFilterSet):
+    to_do = RadioFilter("To do", [(task.code, task.name) for task in LISTINGS], method="filter_task")
+    topic = RadioFilter("Topic", lambda: _list_terms("topic"), method="filter_term")
+    need = RadioFilter("Need", lambda: _list_terms("need"), method="filter_term")
+    kind = RadioFilter("Type", TYPE_CHOICES, method="filter_type")
+    source = RadioFilter("Source", _list_sources, method="filter_source")
+    missing = RadioFilter("Missing", [(code, label) for code, (label, _) in MISSING.items()], method="filter_missing")
+
+    class Meta:
+        model = Service
+        fields = ["topic", "need", "kind", "source", "missing", "status", "reach", "checked_by"]
+
+    def filter_task(self, listings: ServiceQuerySet, name: str, code: str) -> ServiceQuerySet:
+        return listings.filter(get_task_condition(code, today=settable_clock.today()))
+
+    def filter_term(self, listings: ServiceQuerySet, vocabulary: str, code: str) -> ServiceQuerySet:
+        return listings.about(vocabulary, [code])
+
+    def filter_type(self, listings: ServiceQuerySet, name: str, code: str) -> ServiceQuerySet:
+        return listings.of_type(code)
+
+    def filter_source(self, listings: ServiceQuerySet, name: str, source: str) -> ServiceQuerySet:
+        if source == NO_SOURCE:
+            return listings.filter(sources=None)
+        return listings.filter(pk__in=SourceRecord.objects.of(source).values("service"))
+
+    def filter_missing(self, listings: ServiceQuerySet, name: str, code: str) -> ServiceQuerySet:
+        _, condition = MISSING[code]
+        return listings.filter(condition())
 
 
 def _get_url(action: str, listing: Service) -> str:

@@ -13,8 +13,8 @@ from django.db.models.functions import Coalesce
 
 from localoffer.exceptions import ActionError
 from localoffer.listings.change_log import record_changes
-from localoffer.listings.edits.bulk_history import update_with_history
 from localoffer.listings.edits.undo_log import Changed
+from localoffer.listings.edits.writer import update_with_history
 from localoffer.models import Contact, Service
 from signpost import settable_clock
 

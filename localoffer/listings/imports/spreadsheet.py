@@ -19,8 +19,14 @@ from localoffer.listings.edits.consent import record_consent_changes
 from localoffer.listings.edits.writer import EditWriter
 from localoffer.listings.exports import GUIDE_SHEET, TOO_LONG, export_cell, fingerprint, with_columns
 from localoffer.listings.imports.columns import get_columns
-from localoffer.listings.imports.venue_columns import AddressColumn, VenueColumn, get_venue
-from localoffer.listings.imports.venues import Venues, find_affected_listings, save_edit
+from localoffer.listings.imports.venues import (
+    AddressColumn,
+    VenueColumn,
+    Venues,
+    find_affected_listings,
+    get_venue,
+    save_edit,
+)
 from localoffer.listings.provenance import bulk_change_reason
 from localoffer.models import Choice, Contact, ImportPlan, Outcome, PlanRow, RowKind, Service, ServiceAtLocation
 from localoffer.models.services.availability import WAIT_FIELDS, get_wait_changes

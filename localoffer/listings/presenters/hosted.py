@@ -5,7 +5,7 @@ from datetime import date
 from django.db.models import Q
 
 from localoffer.listings.link_lists import Link, build_links
-from localoffer.listings.open_activities import LISTED_KINDS, get_open_listings
+from localoffer.listings.selectors import LISTED_KINDS, get_open_listings
 from localoffer.models import Location, LocationType, Service, ServiceAtLocation
 
 MAX_HOSTED = 30

@@ -12,7 +12,12 @@ from localoffer.listing_fields import BY_NAME, FIELDS
 from localoffer.listings.cards import format_cost, format_outside_area
 from localoffer.listings.freshness import Freshness, load_rules
 from localoffer.listings.pictures import choose_picture
-from localoffer.listings.presenters.confirmations import Confirmed, present_listing_confirmation
+from localoffer.listings.presenters.confirmations import (
+    Confirmed,
+    Provenance,
+    present_listing_confirmation,
+    present_provenance,
+)
 from localoffer.listings.presenters.contacts import ContactMethod, present_contacts
 from localoffer.listings.presenters.key_facts import KeyFacts, present_key_facts
 from localoffer.listings.presenters.places import Place, get_access_features, present_place
@@ -28,7 +33,6 @@ from localoffer.listings.presenters.schedules import (
     present_times,
 )
 from localoffer.listings.presenters.schools import SchoolFacts, present_school
-from localoffer.listings.presenters.sources import Provenance, present_provenance
 from localoffer.listings.presenters.text import normalise, paragraphs, split_introduction
 from localoffer.listings.presenters.waits import WaitText, present_wait
 from localoffer.listings.presenters.wording import Wording, choose_wording, describe_ages, is_about_danger

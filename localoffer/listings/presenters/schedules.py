@@ -8,13 +8,13 @@ from localoffer.listings.cards import SCHOOL_DATES
 from localoffer.listings.presenters.text import without_repeats
 from localoffer.models import Location, Schedule, Service
 from localoffer.schedules.calendar_dates import OUT_OF_DATE, is_out_of_date
-from localoffer.schedules.day_runs import join_day_runs
 from localoffer.schedules.descriptions import (
     describe_missing_terms,
     describe_pattern,
     describe_season,
     future_start,
     is_upcoming,
+    join_day_runs,
     one_off_day,
 )
 from localoffer.schedules.occurrences import SchoolCalendar, find_first_omitted_day, get_horizon, occurrences_of

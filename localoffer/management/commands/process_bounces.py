@@ -9,7 +9,7 @@ from typing import Any
 from django.conf import settings
 from django.core.management.base import CommandError, CommandParser
 
-from localoffer.reviews.actions.bounces import process_bounce
+from localoffer.reviews.actions.call import process_bounce
 from signpost.background.mailbox import MailboxError, fetch_new_emails
 from signpost.cli.base import QuickStartCommand
 from signpost.inputs import bounded_readers, limits

@@ -1,16 +1,21 @@
-"""Topic pages, their index, and the page for young people."""
+"""The pages that families browse: topics and their index, age groups, and the section for young people."""
 
 from django import forms
+from django.core.validators import MaxValueValidator
 from django.db import models
 from modelcluster.fields import ParentalKey
-from wagtail.admin.panels import FieldPanel, InlinePanel, MultiFieldPanel
+from wagtail import blocks
+from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, MultiFieldPanel
+from wagtail.fields import StreamField
 from wagtail.models import Orderable, Page
 
+from localoffer.exceptions import field_error
 from localoffer.models.browse.illustrations import Illustration
 from localoffer.models.fields import MarkdownContentField
 from localoffer.models.pages import ChosenService, GuidePage
 from localoffer.models.taxonomy import Term
 from search.documents import TOPIC
+from signpost.blocks.text import LinkedTextBlock
 from signpost.pages.base import BasePage
 
 
@@ -125,3 +130,72 @@ class KeyGuide(Orderable):
 
 class KeyService(ChosenService):
     page = ParentalKey(TopicPage, on_delete=models.CASCADE, related_name="key_services")
+
+
+class AgePage(TopicPage):
+    """A topic page whose other guides and services are those most specific to an age range."""
+
+    template = "localoffer/topics/age.html"
+    page_description = "Where to start for one age range. The home page links to it."
+    parent_page_types = ["localoffer.LocalOfferPage"]
+
+    min_age = models.PositiveSmallIntegerField("minimum age")
+    max_age = models.PositiveSmallIntegerField("maximum age", validators=[MaxValueValidator(25)])
+
+    content_panels = [
+        *TopicPage.introduction_panels,
+        FieldRowPanel(
+            [FieldPanel("min_age"), FieldPanel("max_age")],
+            heading="Ages",
+            help_text="After your key guides and services, the page lists those most specific to these ages.",
+        ),
+        TopicPage.guides_panel,
+        TopicPage.services_panel,
+    ]
+
+    class Meta:
+        verbose_name = "age page"
+
+    def clean(self) -> None:
+        super().clean()
+        if self.min_age is not None and self.max_age is not None and self.max_age <= self.min_age:
+            raise field_error("max_age", "The maximum age must be higher than the minimum age.", "invalid_age_range")
+
+    def get_search_filters(self) -> list[tuple[str, str]]:
+        return [("age", f"{self.min_age}-{self.max_age}")]
+
+
+class IllustratedSectionBlock(blocks.StructBlock):
+    heading = blocks.CharBlock(max_length=80)
+    picture = blocks.ChoiceBlock(
+        Illustration.choices, search_index=False, help_text="Choose a picture that shows what the text says."
+    )
+    text = LinkedTextBlock(
+        features=["bold", "link", "ul"], help_text="Two or three short sentences. Call the young person “you”."
+    )
+
+    class Meta:
+        icon = "image"
+
+
+class YoungPeopleTopicPage(TopicPage):
+    """One subject, written to the young person. It lists no guides, because those are written to parents."""
+
+    template = "localoffer/topics/young_people_topic.html"
+    parent_page_types = ["localoffer.YoungPeoplePage"]
+
+    sections = StreamField([("section", IllustratedSectionBlock())], blank=True)
+
+    content_panels = [
+        *TopicPage.introduction_panels,
+        FieldPanel("sections"),
+        TopicPage.services_panel,
+        MultiFieldPanel(
+            TopicPage.filter_panels,
+            heading="Other services",
+            help_text="If you choose no key services, the page lists matching ones for teenagers and young adults.",
+        ),
+    ]
+
+    class Meta:
+        verbose_name = "topic page for young people"

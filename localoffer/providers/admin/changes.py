@@ -18,12 +18,10 @@ from wagtail.admin.ui.tables import BooleanColumn
 from wagtail.admin.widgets import AdminAutoHeightTextInput
 
 from localoffer.exceptions import ActionError
-from localoffer.models import ChangeRule, Patch, PatchRow, RowState, Status
+from localoffer.models import ChangeRule, Patch, PatchRow, RowState, Status, VenueQuestion
 from localoffer.providers import editable_fields
-from localoffer.providers.actions import changes
-from localoffer.providers.admin.links import url_for_listing
-from localoffer.providers.admin.queue import QUEUE_TITLE, QueueFilterSet, QueueView
-from localoffer.providers.admin.shared_venues import VenueQuestionView
+from localoffer.providers.actions import changes, shared_venues
+from localoffer.providers.admin.queue import QUEUE_TITLE, QueueFilterSet, QueueView, url_for_listing
 from localoffer.providers.editable_fields import Change
 from localoffer.providers.forms.change import FieldForm
 from localoffer.providers.preview import preview_page
@@ -300,3 +298,35 @@ class ChangeRuleViewSet(StaffModelViewSet):
         BooleanColumn("at_once_if_trusted", label="For trusted providers"),
     ]
     edit_handler = ObjectList([FieldPanel("at_once"), FieldPanel("at_once_if_trusted")])
+
+
+class VenueQuestionForm(forms.Form):
+    is_confidential = forms.TypedChoiceField(
+        label="Should these listings hide the address too?",
+        choices=[("yes", "Yes, it is a home or a refuge"), ("no", "No, it is a public venue")],
+        coerce=lambda answer: answer == "yes",
+        widget=forms.RadioSelect,
+        error_messages={"required": "Select whether to hide the address."},
+    )
+
+
+class VenueQuestionView(ActionView):
+    model = VenueQuestion
+    subject = "question"
+    form_class = VenueQuestionForm
+    template_name = "localoffer/admin/providers/shared_venue.html"
+    page_title = "Check a shared address"
+    button = "Save answer"
+    action = staticmethod(shared_venues.answer_question)
+    validator = staticmethod(shared_venues.validate_answer)
+
+    def user_has_permission(self, permission: str) -> bool:
+        return self.request.user.has_perm("localoffer.change_patch")
+
+    def get_crumbs(self) -> list[Crumb]:
+        return [(QUEUE_TITLE, reverse("changes:index"))]
+
+    def get_success_message(self) -> str:
+        if self.object.venue.mask_exact_address:
+            return "The address is now hidden on every listing."
+        return "The address stays public on the other listings."

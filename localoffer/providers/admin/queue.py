@@ -1,6 +1,6 @@
 """The one queue of what providers send: change requests, new listings and claims."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 from operator import attrgetter
@@ -16,10 +16,12 @@ from wagtail.admin.paginator import WagtailPaginator
 from wagtail.admin.ui.tables import Column, Table, TitleColumn
 from wagtail.admin.views import generic
 
-from localoffer.models import Claim, ClaimState, Patch, RowState
+from localoffer.models import Claim, ClaimState, Patch, RowState, Service, VenueQuestion
+from localoffer.ui.home_tasks import build_task, cache_tasks, describe_count
 from localoffer.ui.tables import DayColumn
 from signpost import settable_clock
 from signpost.dates import format_date
+from signpost.home.tasks import Group, TaskRow
 
 QUEUE_TITLE = "Changes to moderate"
 _WAITING = "waiting"
@@ -159,3 +161,54 @@ def _describe_claim(claim: Claim) -> str:
     if claim.due_on < settable_clock.today():
         return f"Answer was due on {format_date(claim.due_on)}"
     return f"Answer by {format_date(claim.due_on)}"
+
+
+def url_for_listing(listing: Service, user: Any) -> str:
+    """Return the listing's edit URL if `user` can change listings, otherwise its public URL or ""."""
+    if user.has_perm("localoffer.change_service"):
+        return reverse("service:edit", args=(listing.pk,))
+    return listing.get_absolute_url() if listing.is_public else ""
+
+
+def list_edit_links(claim: Claim, user: Any) -> list[tuple[str, str]]:
+    """Return (label, URL) for each form on which `user` can correct an accepted proposal."""
+    if not claim.is_new or claim.service is None:
+        return []
+    links = []
+    if user.has_perm("localoffer.change_service"):
+        links.append(("Edit name or details", url_for_listing(claim.service, user)))
+    venue_ids = list(claim.service.places.values_list("location_id", flat=True))
+    if len(venue_ids) == 1 and user.has_perm("localoffer.change_location"):
+        links.append(("Edit venue", reverse("location:edit", args=venue_ids)))
+    return links
+
+
+@cache_tasks
+def find_tasks(today: date) -> Iterator[TaskRow]:
+    yield from map(_build_venue_task, VenueQuestion.objects.open())
+    claims = Claim.objects.waiting()
+    if count := Patch.objects.waiting().count() + claims.count():
+        context = describe_count(count, "change", "to review")
+        yield build_task(
+            Group.DUE_SOON, "Moderate providers’ changes", context, "Moderate changes", _get_url("waiting")
+        )
+    if count := claims.filter(due_on__lt=today).count():
+        context = describe_count(count, "change", "overdue for an answer")
+        yield build_task(Group.LATE, "Send providers overdue answers", context, "Moderate changes", _get_url("overdue"))
+    if count := Patch.objects.needing_check().count():
+        context = describe_count(count, "change", "published automatically, to check")
+        yield build_task(
+            Group.HOUSEKEEPING, "Check changes that are already live", context, "Check changes", _get_url("seen")
+        )
+
+
+def _build_venue_task(question: VenueQuestion) -> TaskRow:
+    """The context is not emailed, because the other listings would give the address away."""
+    names = "; ".join(listing.name for listing in question.other_listings())
+    context = f"A provider says that it is a home or a refuge. It is also the address of: {names or 'no other listing'}"
+    url = reverse("changes:shared_venue", args=[question.pk])
+    return TaskRow(Group.URGENT, "Decide whether a shared address is confidential", context, "Check address", url)
+
+
+def _get_url(to_do: str) -> str:
+    return f"{reverse('changes:index')}?to_do={to_do}"

@@ -8,10 +8,13 @@ one field, and None deletes it. A key names one field of one listing: `name`, `s
 from localoffer.providers.editable_fields.base import NEW, Change, DeletedRowError, Value, values_equal
 from localoffer.providers.editable_fields.categories import build_term_checkboxes, get_terms
 from localoffer.providers.editable_fields.photo import get_image, sign_image_id
-from localoffer.providers.editable_fields.registry import BY_CODE, FIELDS, PAGES, get_field
 from localoffer.providers.editable_fields.schedules import TIMES
 from localoffer.providers.editable_fields.values import (
+    BY_CODE,
+    FIELDS,
+    PAGES,
     format_value,
+    get_field,
     get_location_ids,
     get_row_heading,
     get_row_label,

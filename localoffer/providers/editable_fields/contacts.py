@@ -10,8 +10,7 @@ from django import forms
 from localoffer.lib.contacts import is_personal_name
 from localoffer.models import Contact, Language, Phone, Service, Term
 from localoffer.privacy.actions import withdraw_consent
-from localoffer.providers.editable_fields.base import Input, Value, clean_text, input_error
-from localoffer.providers.editable_fields.parts import RelatedField
+from localoffer.providers.editable_fields.base import Input, RelatedField, Value, clean_text, input_error
 from signpost import settable_clock
 
 

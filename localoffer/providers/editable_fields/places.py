@@ -14,6 +14,7 @@ from localoffer.providers.editable_fields.base import (
     DeletedRowError,
     Field,
     Input,
+    RelatedField,
     Value,
     clean_text,
     input_error,
@@ -21,7 +22,6 @@ from localoffer.providers.editable_fields.base import (
 )
 from localoffer.providers.editable_fields.categories import build_term_checkboxes, get_terms
 from localoffer.providers.editable_fields.contacts import PHONES
-from localoffer.providers.editable_fields.parts import RelatedField
 from localoffer.providers.editable_fields.prices import PRICES
 from localoffer.providers.editable_fields.schedules import TIMES
 

@@ -11,8 +11,7 @@ from localoffer.lib.formatting import format_price_label
 from localoffer.lib.values.prices import fit_words
 from localoffer.listing_fields import COST
 from localoffer.models import CostOption, Payer
-from localoffer.providers.editable_fields.base import Input, Value, clean_text, input_error
-from localoffer.providers.editable_fields.parts import RelatedField
+from localoffer.providers.editable_fields.base import Input, RelatedField, Value, clean_text, input_error
 from localoffer.providers.form_fields import PoundsField
 
 

@@ -10,8 +10,15 @@ from django.core.exceptions import ValidationError
 from django.utils.text import capfirst
 
 from localoffer.models import Frequency, Schedule, Season, Service
-from localoffer.providers.editable_fields.base import Change, DeletedRowError, Field, Input, Value, input_error
-from localoffer.providers.editable_fields.parts import RelatedField
+from localoffer.providers.editable_fields.base import (
+    Change,
+    DeletedRowError,
+    Field,
+    Input,
+    RelatedField,
+    Value,
+    input_error,
+)
 from localoffer.providers.form_fields import ClockField, DayField
 from localoffer.schedules.descriptions import DAY_NAMES, describe_days, describe_pattern
 from localoffer.schedules.occurrences import DAYS

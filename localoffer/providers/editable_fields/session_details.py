@@ -11,8 +11,7 @@ from localoffer.lib.values.ages import MAX_AGE
 from localoffer.lib.values.prices import fit_words, is_unit
 from localoffer.listing_fields import COST
 from localoffer.models import Schedule, Service
-from localoffer.providers.editable_fields.base import Change, Input, Value, clean_text, input_error
-from localoffer.providers.editable_fields.parts import RelatedField
+from localoffer.providers.editable_fields.base import Change, Input, RelatedField, Value, clean_text, input_error
 from localoffer.providers.editable_fields.schedules import TIMES
 from localoffer.providers.form_fields import AgeField, PoundsField
 from localoffer.schedules.details import DETAIL_FIELDS, NO_DETAILS, SessionDetails, get_details

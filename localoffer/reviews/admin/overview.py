@@ -1,11 +1,14 @@
-"""Admin views for the review overview and the call list."""
+"""Admin views for the review overview and the call list, and the tasks that lead to them."""
 
+from collections.abc import Iterator
+from datetime import date
 from typing import Any
 
 from django import forms
 from django.core.exceptions import PermissionDenied
 from django.db.models import QuerySet
 from django.http import HttpResponse
+from django.template.defaultfilters import pluralize
 from django.template.loader import render_to_string
 from django.urls import URLPattern, path, reverse
 from django.utils.safestring import SafeString, mark_safe
@@ -20,19 +23,20 @@ from localoffer.listings.freshness import load_rules
 from localoffer.listings.presenters.contacts import get_contact_methods
 from localoffer.listings.presenters.listing import present_listing
 from localoffer.models import GuideCheck, GuideOwnership, ReviewRequest, ReviewRule, ReviewSettings, Service
+from localoffer.reviews.actions import call
 from localoffer.reviews.actions.confirm import get_last_provider_role
 from localoffer.reviews.actions.request import MAX_NEW_CALLS, sending_days
-from localoffer.reviews.admin import REVIEWS_TITLE, call_outcomes
-from localoffer.reviews.admin.call_outcomes import AddressForm, RoleForm
-from localoffer.reviews.first_checks import get_first_checks
+from localoffer.reviews.admin import REVIEWS_TITLE
 from localoffer.reviews.guides import admin as guides
-from localoffer.reviews.selectors import forecast, summarise_freshness
+from localoffer.reviews.selectors import forecast, get_first_checks, summarise_freshness
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.schedules.school_calendar import school_calendar
+from localoffer.ui.home_tasks import build_task, cache_tasks, describe_count
 from localoffer.ui.tables import DayColumn
 from localoffer.ui.views import BaseAdminView, WorkListViewSet
 from search.lib.request_cache import request_cache_scope
 from signpost import settable_clock
+from signpost.home.tasks import Group, TaskRow
 from signpost.screens.action_view import ActionView, Crumb
 
 
@@ -216,12 +220,94 @@ class ReviewViewSet(WorkListViewSet):
             path("calls/", self.index_view, name="index"),
             path("calls/results/", self.index_results_view, name="index_results"),
             path("calls/<int:pk>/", self.construct_view(CallView), name="call"),
-            path("calls/<int:pk>/by-phone/", self.construct_view(call_outcomes.ConfirmedView), name="by_phone"),
-            path("calls/<int:pk>/no-answer/", self.construct_view(call_outcomes.NoAnswerView), name="no_answer"),
-            path("calls/<int:pk>/bounced/", self.construct_view(call_outcomes.BouncedView), name="bounced"),
+            path("calls/<int:pk>/by-phone/", self.construct_view(ConfirmedView), name="by_phone"),
+            path("calls/<int:pk>/no-answer/", self.construct_view(NoAnswerView), name="no_answer"),
+            path("calls/<int:pk>/bounced/", self.construct_view(BouncedView), name="bounced"),
             path(
                 "calls/<int:pk>/correct-email/",
-                self.construct_view(call_outcomes.CorrectEmailView),
+                self.construct_view(CorrectEmailView),
                 name="correct_email",
             ),
         ]
+
+
+class RoleForm(forms.Form):
+    """A phone confirmation. It names the listings shown on the page, because more may have been added since."""
+
+    role = forms.CharField(
+        label="Role of the person you spoke to",
+        max_length=200,
+        help_text="For example, “manager”. The role is published, so do not enter a name.",
+    )
+    listings = forms.ModelMultipleChoiceField(Service.objects.all(), widget=forms.MultipleHiddenInput)
+
+
+class AddressForm(forms.Form):
+    """A corrected email address."""
+
+    address = forms.EmailField(label="Correct email address", help_text="Saved to their record.")
+
+
+class OutcomeView(ActionView):
+    model = ReviewRequest
+    subject = "request"
+    http_method_names = ["post"]
+
+    def get_crumbs(self) -> list[Crumb]:
+        return [
+            ("Call list", reverse("reviews:index")),
+            (str(self.object), reverse("reviews:call", args=[self.object.pk])),
+        ]
+
+    def get_success_url(self) -> str:
+        is_open = ReviewRequest.objects.open().filter(pk=self.object.pk).exclude(call_reason="").exists()
+        return super().get_success_url() if is_open else reverse("reviews:index")
+
+
+class ConfirmedView(OutcomeView):
+    page_title = "Record phone confirmation"
+    form_class = RoleForm
+    action = staticmethod(call.record_phone_confirmation)
+
+    def get_success_message(self) -> str:
+        return f"{self.result} listing{pluralize(self.result)} confirmed by phone."
+
+
+class NoAnswerView(OutcomeView):
+    page_title = "Record unanswered call"
+    action = staticmethod(call.record_unanswered_call)
+    success_message = "Unanswered call recorded. The organisation has moved to the end of the call list."
+
+
+class BouncedView(OutcomeView):
+    page_title = "Record bounced email"
+    action = staticmethod(call.record_bounce)
+    success_message = "Bounced email recorded. Find the correct address."
+
+
+class CorrectEmailView(OutcomeView):
+    page_title = "Update address and resend"
+    form_class = AddressForm
+    action = staticmethod(call.correct_address)
+
+    def get_success_message(self) -> str:
+        if self.result:
+            return f"Email address saved. We have emailed the {'owner' if self.object.owner else 'provider'}."
+        return "Email address saved. The email could not be sent. We will try again tomorrow."
+
+
+@cache_tasks
+def find_tasks(today: date) -> Iterator[TaskRow]:
+    if count := GuideCheck.objects.waiting().count():
+        context = describe_count(count, "answer", "from the owners of guides")
+        yield build_task(Group.DUE_SOON, "Deal with guide checks", context, "View answers", reverse("reviews:owners"))
+    url = reverse("reviews:index")
+    if count := ReviewRequest.objects.to_call().exclude(owner=None).count():
+        context = describe_count(count, "owner", "to call about guides")
+        yield build_task(Group.HOUSEKEEPING, "Contact guide owners", context, "View call list", url)
+    if count := ReviewRequest.objects.to_call().filter(owner=None).count():
+        context = describe_count(count, "organisation", "to call about listings")
+        yield build_task(Group.HOUSEKEEPING, "Contact providers", context, "View providers", url)
+    if count := ReviewRequest.objects.bounced().filter(owner=None).count():
+        context = describe_count(count, "organisation", "with a bounced email: find the correct address")
+        yield build_task(Group.HOUSEKEEPING, "Contact providers", context, "View providers", url)

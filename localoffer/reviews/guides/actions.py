@@ -12,8 +12,7 @@ from localoffer.models import GuideCheck, GuideOwner, GuideOwnership, GuidePage,
 from localoffer.reviews.actions.answer import close_if_answered
 from localoffer.reviews.actions.request import open_owner_request, send
 from localoffer.reviews.guides import questions
-from localoffer.reviews.guides.selectors import OwnedGuide, list_owned_guides
-from localoffer.reviews.guides.wording import digest_wording
+from localoffer.reviews.guides.selectors import OwnedGuide, digest_wording, list_owned_guides
 from signpost import settable_clock
 from signpost.mail import send_notification
 

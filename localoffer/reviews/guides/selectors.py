@@ -1,15 +1,18 @@
 """Work out where each guide's check stands."""
 
+import hashlib
+from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
+from html import unescape
 from typing import Any
 
 from django.db import models
 from django.db.models import QuerySet
+from django.utils.html import strip_tags
 from wagtail.permissions import page_permission_policy
 
 from localoffer.models import GuideCheck, GuideOwner, GuideOwnership, GuidePage
-from localoffer.reviews.guides.wording import digest_wording
 from signpost.caching.lookups import cache_until_changed
 
 
@@ -105,3 +108,24 @@ def get_due_ownerships(today: date) -> QuerySet[GuideOwnership]:
         models.Q(settled_on=None) | models.Q(answered_on__gte=models.F("guide__review_by"))
     )
     return due.exclude(guide__in=answered.values("guide"))
+
+
+def digest_wording(guide: GuidePage) -> str:
+    """Hash what a family reads. Markup, spacing and block IDs are left out, because saving a page rewrites them."""
+    values = [guide.title, guide.summary]
+    for child in guide.body:
+        if child.block_type != "editor_note":
+            values.append(child.block.get_prep_value(child.value))
+    words = "".join(_iter_text(values)).split()
+    return hashlib.sha256("".join(words).encode()).hexdigest()
+
+
+def _iter_text(value: Any) -> Iterator[str]:
+    if isinstance(value, dict):
+        # Sorted, because PostgreSQL does not keep the order of keys.
+        yield from _iter_text([value[key] for key in sorted(value) if key != "id"])
+    elif isinstance(value, list):
+        for item in value:
+            yield from _iter_text(item)
+    elif value:
+        yield unescape(strip_tags(str(value)))

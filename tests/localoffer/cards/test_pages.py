@@ -10,8 +10,8 @@ import search.indexing.actions
 from localoffer.cards.card import Tag
 from localoffer.cards.sessions import present_session
 from localoffer.imports.actions.run import import_services
+from localoffer.listings.cards import describe_venue
 from localoffer.listings.facets import VenueAccess
-from localoffer.listings.presenters.venue_names import describe_venue
 from localoffer.listings.sessions import ListingSession
 from localoffer.models import AccessFact, Booking, Location, Schedule, Service
 from localoffer.schedules.session_keys import SessionKey

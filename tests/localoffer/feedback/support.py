@@ -7,7 +7,7 @@ from django.contrib.auth.models import Group
 from django.test import Client
 
 from cms.models import User
-from localoffer.feedback.actions import submit
+from localoffer.feedback import actions
 from localoffer.feedback.subjects import Subject
 from localoffer.lib import antispam
 from localoffer.models import Comment
@@ -45,4 +45,4 @@ def send_comment(client: Client, **fields: str):
 
 def create_comment(words: str = COMMENT_TEXT, about: Subject | None = None, contact: str = "") -> Comment:
     token = antispam.idempotency_key(make_form_token(), words)
-    return submit.submit_comment(about=about or Subject(), theme="content", words=words, token=token, contact=contact)
+    return actions.submit_comment(about=about or Subject(), theme="content", words=words, token=token, contact=contact)

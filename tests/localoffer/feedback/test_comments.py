@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 from cms.bootstrap.site import create_home_page
 from cms.models import User
 from localoffer.exceptions import ActionError
-from localoffer.feedback.actions import respond, submit
+from localoffer.feedback import actions
 from localoffer.feedback.safeguarding import send_safeguarding_reminders
 from localoffer.feedback.selectors import count_comments
 from localoffer.feedback.subjects import get_subject
@@ -51,7 +51,7 @@ def moderator() -> User:
 
 
 def publish_response(comment: Comment, by: User, **more: object) -> Comment:
-    respond.answer(
+    actions.answer(
         comment=comment,
         by=by,
         **{"public_words": "Nobody was there.", "response": "We are sorry.", "action": "We asked the club."} | more,
@@ -387,7 +387,7 @@ def test_database_rejects_a_published_comment_without_a_response() -> None:
 def test_declined_comment_is_answered_privately_and_counted(client: Client, editor_user: User) -> None:
     comment = create_comment()
 
-    respond.decline(comment=comment, ground=Ground.OWN_SERVICE, response="See how to complain.", by=editor_user)
+    actions.decline(comment=comment, ground=Ground.OWN_SERVICE, response="See how to complain.", by=editor_user)
 
     comment.refresh_from_db()
     assert comment.decided_by == editor_user.pk
@@ -434,8 +434,8 @@ def test_dashboard_shows_the_deadline_for_phone_follow_ups(editor_user: User, se
     deleted_on = TODAY + timedelta(days=28)
     content = f"2 comments to follow up by phone before {deleted_on.day} {deleted_on:%B}, when the first phone number is deleted"
     assert content in text(parse_html(client_for(editor_user).get("/admin/")))
-    assert respond.erase_expired_contacts(today=deleted_on - timedelta(days=1)) == 0
-    assert respond.erase_expired_contacts(today=deleted_on) == 1
+    assert actions.erase_expired_contacts(today=deleted_on - timedelta(days=1)) == 0
+    assert actions.erase_expired_contacts(today=deleted_on) == 1
 
 
 @pytest.mark.parametrize("contact", ["", "parent@example.org"])
@@ -452,7 +452,7 @@ def test_publishing_a_declined_comment_emails_again_and_omits_private_text(
     comment = create_comment(contact="ann@example.org")
     private = "See how to complain about your son's taxi."
     with django_capture_on_commit_callbacks(execute=True):
-        respond.decline(comment=comment, ground=Ground.OWN_SERVICE, response=private, by=editor_user)
+        actions.decline(comment=comment, ground=Ground.OWN_SERVICE, response=private, by=editor_user)
         form = parse_html(client_for(editor_user).get(f"/admin/comment/{comment.pk}/answer/"))
         publish_response(comment, editor_user)
         publish_response(comment, editor_user, response="We are very sorry.")
@@ -474,7 +474,7 @@ def test_a_second_officer_sees_the_first_response_before_replacing_it(
     if is_first_public:
         publish_response(comment, moderator, response="It is open.")
     else:
-        respond.decline(comment=comment, ground=Ground.OWN_SERVICE, response="It is open.", by=moderator)
+        actions.decline(comment=comment, ground=Ground.OWN_SERVICE, response="It is open.", by=moderator)
 
     refused = staff.post(url, opened | mine)
 
@@ -487,7 +487,7 @@ def test_a_second_officer_sees_the_first_response_before_replacing_it(
 
 def test_published_comment_can_be_unpublished_and_its_response_edited(client: Client, editor_user: User) -> None:
     comment = publish_response(create_comment(), editor_user)
-    respond.record_change(comment=comment, changed="The times are right now.", changed_address="", by=editor_user)
+    actions.record_change(comment=comment, changed="The times are right now.", changed_address="", by=editor_user)
     staff, url = client_for(editor_user), f"/admin/comment/{comment.pk}/decline/"
 
     for number in ("01632 960001", "01632 960002"):
@@ -518,9 +518,9 @@ def test_referral_resets_the_deadline_and_retains_the_contact(editor_user: User,
     long_ago = TODAY - timedelta(days=60)
     Comment.objects.update(answered_on=long_ago, due_on=long_ago)
 
-    respond.refer(comment=comment, by=editor_user)
-    assert respond.erase_expired_contacts(today=TODAY) == 0
-    respond.release(comment=comment, by=moderator)
+    actions.refer(comment=comment, by=editor_user)
+    assert actions.erase_expired_contacts(today=TODAY) == 0
+    actions.release(comment=comment, by=moderator)
     comment.refresh_from_db()
     assert comment.due_on > TODAY
 
@@ -530,7 +530,7 @@ def test_referral_resets_the_deadline_and_retains_the_contact(editor_user: User,
 def test_update_is_shown_with_a_link(client: Client, editor_user: User) -> None:
     comment = publish_response(create_comment(), editor_user)
 
-    respond.record_change(comment=comment, changed="The times are right now.", changed_address=LISTING, by=editor_user)
+    actions.record_change(comment=comment, changed="The times are right now.", changed_address=LISTING, by=editor_user)
 
     soup = parse_html(client.get(PUBLISHED_URL))
     assert "The times are right now." in text(soup)
@@ -539,7 +539,7 @@ def test_update_is_shown_with_a_link(client: Client, editor_user: User) -> None:
 
 def test_update_can_be_removed(client: Client, editor_user: User) -> None:
     comment = publish_response(create_comment(), editor_user)
-    respond.record_change(comment=comment, changed="The times are right now.", changed_address=LISTING, by=editor_user)
+    actions.record_change(comment=comment, changed="The times are right now.", changed_address=LISTING, by=editor_user)
     staff, url = client_for(editor_user), f"/admin/comment/{comment.pk}/change/"
 
     staff.post(url, form_of(staff, url) | {"changed": ""})
@@ -554,7 +554,7 @@ def test_landing_page_shows_the_latest_update(client: Client, editor_user: User)
     publish_response(create_comment("The times on the page are wrong."), editor_user)
     assert "You said, we did" not in text(parse_html(client.get("/local-offer/")).main)
     comment = publish_response(create_comment(), editor_user)
-    respond.record_change(comment=comment, changed="The times are right now.", changed_address=LISTING, by=editor_user)
+    actions.record_change(comment=comment, changed="The times are right now.", changed_address=LISTING, by=editor_user)
 
     shown = parse_html(client.get("/local-offer/")).select_one("[aria-labelledby=you-said]")
 
@@ -566,8 +566,8 @@ def test_landing_page_shows_the_latest_update(client: Client, editor_user: User)
 def test_contact_is_erased_28_days_after_the_response(editor_user: User) -> None:
     comment = publish_response(create_comment(contact="parent@example.org"), editor_user)
 
-    assert respond.erase_expired_contacts(today=TODAY + timedelta(days=27)) == 0
-    assert respond.erase_expired_contacts(today=TODAY + timedelta(days=28)) == 1
+    assert actions.erase_expired_contacts(today=TODAY + timedelta(days=27)) == 0
+    assert actions.erase_expired_contacts(today=TODAY + timedelta(days=28)) == 1
 
     comment.refresh_from_db()
     assert comment.contact == ""
@@ -658,7 +658,7 @@ def test_unread_referral_triggers_reminders(
 
     assert [message.to for message in mail.outbox] == [[moderator.email]] * 2
     assert DANGER not in mail.outbox[-1].body
-    respond.acknowledge(comment=comment, by=moderator)
+    actions.acknowledge(comment=comment, by=moderator)
     assert send_safeguarding_reminders(now=timezone.now() + timedelta(hours=5)) == 0
     assert "referred to safeguarding" not in text(parse_html(client_for(moderator).get("/admin/")))
 
@@ -713,7 +713,7 @@ def test_overdue_action_is_a_task_until_a_change_is_recorded(editor_user: User, 
     assert promise in text(parse_html(staff.get("/admin/")))
     assert f"/admin/comment/{comment.pk}/" in staff.get("/admin/comment/?to_do=promised").content.decode()
 
-    respond.record_change(comment=comment, changed="It is quiet now.", changed_address="", by=editor_user)
+    actions.record_change(comment=comment, changed="It is quiet now.", changed_address="", by=editor_user)
     assert promise not in text(parse_html(staff.get("/admin/")))
 
 
@@ -802,12 +802,12 @@ def test_only_waiting_comments_can_be_assigned(state: CommentState) -> None:
     comment = create_comment()
     comment.state = state
 
-    assert respond.validate_action(comment=comment, act="assign")
+    assert actions.validate_action(comment=comment, act="assign")
 
 
 def test_withdrawn_comment_cannot_be_answered(editor_user: User) -> None:
     comment = create_comment()
-    submit.withdraw(comment=comment)
+    actions.withdraw(comment=comment)
 
     response = client_for(editor_user).get(f"/admin/comment/{comment.pk}/answer/", follow=True)
 
@@ -815,7 +815,7 @@ def test_withdrawn_comment_cannot_be_answered(editor_user: User) -> None:
 
 
 def test_action_table_covers_every_state_and_action() -> None:
-    from localoffer.feedback.admin.comment_actions import ACTION_VIEWS
+    from localoffer.feedback.admin.comments import ACTION_VIEWS
 
-    assert set(respond.ACTIONS_BY_STATE) == set(CommentState)
-    assert {act for acts in respond.ACTIONS_BY_STATE.values() for act in acts} == set(ACTION_VIEWS)
+    assert set(actions.ACTIONS_BY_STATE) == set(CommentState)
+    assert {act for acts in actions.ACTIONS_BY_STATE.values() for act in acts} == set(ACTION_VIEWS)

@@ -12,7 +12,7 @@ from django.utils import timezone
 from wagtail.models import ModelLogEntry
 
 from localoffer.exceptions import ActionError
-from localoffer.feedback.actions import respond, submit
+from localoffer.feedback import actions
 from localoffer.feedback.safeguarding import alert_if_flagged, send_safeguarding_reminders
 from localoffer.lib.screening import messages as screening
 from localoffer.models import Claim, Comment, CommentState, Ground, OfferSettings, SafeguardingAlert
@@ -220,24 +220,24 @@ def test_a_flagged_comment_withdrawn_unread_is_kept_until_a_moderator_reads_it(
 ):
     flagged = create_comment(POSSIBLE)
 
-    submit.withdraw(comment=flagged)
-    submit.withdraw(comment=flagged)
+    actions.withdraw(comment=flagged)
+    actions.withdraw(comment=flagged)
 
     assert POSSIBLE in parse_html(client_for(moderator).get(f"/admin/comment/{flagged.pk}/")).text
     assert not Comment.objects.in_ordinary_queues().exists()
     with django_capture_on_commit_callbacks(execute=True):
         assert send_reminders_later() == 1
     assert_only_asked_to_read_today(moderator, emails=1)
-    respond.acknowledge(comment=flagged, by=moderator)
+    actions.acknowledge(comment=flagged, by=moderator)
     flagged.refresh_from_db()
     assert (flagged.state, flagged.words) == (CommentState.WITHDRAWN, "")
 
 
 def test_a_flagged_comment_withdrawn_after_it_was_read_is_erased(moderator):
     flagged = create_comment(POSSIBLE)
-    respond.acknowledge(comment=flagged, by=moderator)
+    actions.acknowledge(comment=flagged, by=moderator)
 
-    submit.withdraw(comment=flagged)
+    actions.withdraw(comment=flagged)
 
     assert Comment.objects.get().words == ""
 
@@ -246,7 +246,7 @@ def test_the_queue_says_to_read_a_phrase_match_now_until_it_is_read(moderator):
     referred, staff = create_comment(PHRASE), client_for(moderator)
     assert "read now" in parse_html(staff.get("/admin/comment/")).select_one("table.listing").text
 
-    respond.acknowledge(comment=referred, by=moderator)
+    actions.acknowledge(comment=referred, by=moderator)
 
     assert "read now" not in parse_html(staff.get("/admin/comment/")).select_one("table.listing").text
 
@@ -261,23 +261,23 @@ def test_an_editor_cannot_stop_the_reminders_for_a_flagged_comment(moderator):
     ]
     staff.post(f"{url}acknowledge/")
     with raises_code(ActionError, "moderator_required"):
-        respond.decline(comment=flagged, ground=Ground.OWN_SERVICE, response="Thank you.", by=editor)
+        actions.decline(comment=flagged, ground=Ground.OWN_SERVICE, response="Thank you.", by=editor)
     assert send_reminders_later() == 1
 
-    respond.acknowledge(comment=flagged, by=moderator)
-    respond.decline(comment=flagged, ground=Ground.OWN_SERVICE, response="Thank you.", by=editor)
+    actions.acknowledge(comment=flagged, by=moderator)
+    actions.decline(comment=flagged, ground=Ground.OWN_SERVICE, response="Thank you.", by=editor)
     assert Comment.objects.get().state == CommentState.NOT_PUBLISHED
 
 
 def test_a_comment_withdrawn_unread_can_be_referred(moderator):
     flagged = create_comment(POSSIBLE)
-    submit.withdraw(comment=flagged)
+    actions.withdraw(comment=flagged)
 
-    respond.refer(comment=flagged, by=moderator)
-    respond.acknowledge(comment=flagged, by=moderator)
+    actions.refer(comment=flagged, by=moderator)
+    actions.acknowledge(comment=flagged, by=moderator)
     assert Comment.objects.disclosures().get().words == POSSIBLE
 
-    respond.release(comment=flagged, by=moderator)
+    actions.release(comment=flagged, by=moderator)
     assert Comment.objects.values_list("words", "flag_reason").get() == ("", "")
 
 
@@ -299,7 +299,7 @@ def test_the_receipt_comes_before_calm_help_and_says_who_will_read(client, moder
     assert not page.select(ALARM)
     assert "member of staff" in page.find(id="who-will-read").text
     assert "We will answer by" not in page.text
-    respond.acknowledge(comment=Comment.objects.get(), by=moderator)
+    actions.acknowledge(comment=Comment.objects.get(), by=moderator)
     assert "We will answer by" in client.get(url).text
 
 
@@ -343,7 +343,7 @@ def test_items_from_earlier_releases_still_get_urgent_reminders(moderator, djang
 def test_the_receipt_reveals_only_an_automatic_referral(client, moderator):
     automatic = create_comment(EMERGENCY)
     by_staff = create_comment(POSSIBLE)
-    respond.refer(comment=by_staff, by=moderator)
+    actions.refer(comment=by_staff, by=moderator)
 
     assert "as an urgent safeguarding concern" in client.get(automatic.get_own_url()).text
     assert "safeguarding" not in client.get(by_staff.get_own_url()).text
@@ -398,7 +398,7 @@ def test_a_missing_mailbox_is_shown_before_referring_and_on_a_referred_comment(m
 
 def test_the_mailbox_is_told_who_to_contact_and_when_a_referral_ends(moderator, django_capture_on_commit_callbacks):
     with django_capture_on_commit_callbacks(execute=True):
-        respond.release(comment=create_comment(EMERGENCY), by=moderator)
+        actions.release(comment=create_comment(EMERGENCY), by=moderator)
 
     urgent, undone = (message for message in mail.outbox if message.to == ["safe@example.org"])
     assert f"contact {moderator.email} now" in urgent.body
@@ -408,7 +408,7 @@ def test_the_mailbox_is_told_who_to_contact_and_when_a_referral_ends(moderator, 
 def test_a_withdrawn_disclosure_is_not_shown_at_the_senders_link(client):
     comment = create_comment(PHRASE)
 
-    submit.withdraw(comment=comment)
+    actions.withdraw(comment=comment)
 
     assert PHRASE not in client.get(comment.get_own_url()).text
     assert Comment.objects.get().words == PHRASE

@@ -21,7 +21,7 @@ from wagtail.models import Revision
 
 from localoffer.guides.exporter import export_guides
 from localoffer.guides.importer import import_guides
-from localoffer.lib.guide_body.html_to_markdown import html_to_markdown
+from localoffer.lib.guide_body import html_to_markdown
 from localoffer.models import GuideIndexPage, GuidePage
 from tests.factories.files import has_location, located_photo
 

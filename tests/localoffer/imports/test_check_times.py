@@ -13,7 +13,7 @@ from django.urls import reverse
 from cms.models import User
 from localoffer.imports.actions.run import import_services
 from localoffer.imports.actions.undo import undo
-from localoffer.imports.admin.check_times.clubs import find_clubs
+from localoffer.imports.admin.clubs import find_clubs
 from localoffer.imports.formats.table import schedules
 from localoffer.imports.formats.unsure import unsure_session
 from localoffer.listings.presenters.schedules import present_times
@@ -21,7 +21,7 @@ from localoffer.models import Contact, ImportPlan, Schedule, Service
 from localoffer.models.services.time_checks import NO_CHECK
 from localoffer.oruk.serializers import serialize_parts
 from localoffer.providers.editable_fields.schedules import TIMES
-from localoffer.reviews.actions.date_conflicts import flag_date_conflicts
+from localoffer.reviews.actions.flag import flag_date_conflicts
 from localoffer.schedules.timetable import get_timetable
 from localoffer.schedules.unsure import count_unsure_listings
 from localoffer.when.types import Reading

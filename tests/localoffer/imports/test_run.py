@@ -17,7 +17,7 @@ from django.db.migrations.loader import MigrationLoader
 from localoffer.imports.actions.run import import_services
 from localoffer.imports.sources import rows
 from localoffer.imports.term_mapping import InvalidMappingError, Terms
-from localoffer.imports.writer.tables import WRITE_ORDER
+from localoffer.imports.writer.stored_rows import WRITE_ORDER
 from localoffer.listings.diff import field_values
 from localoffer.models import (
     CheckedBy,

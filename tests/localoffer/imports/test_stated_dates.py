@@ -20,8 +20,7 @@ from localoffer.imports.formats.unsure import SOURCE_WORDS
 from localoffer.imports.types import Listing
 from localoffer.models import Flag, ImportPlan, PlanRow, Schedule, Service
 from localoffer.oruk.serializers import serialize_schedule
-from localoffer.reviews.actions.date_conflicts import flag_date_conflicts
-from localoffer.reviews.actions.flag import resolve_flags
+from localoffer.reviews.actions.flag import flag_date_conflicts, resolve_flags
 from tests.localoffer.support.feeds import run
 from tests.localoffer.support.guesses import summarise
 

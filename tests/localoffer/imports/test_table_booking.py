@@ -4,7 +4,7 @@ import pytest
 
 from localoffer.imports.formats.table.entry import Entry
 from localoffer.imports.formats.table.services import BOOKING_VARIES
-from localoffer.imports.values.booking import parse_booking
+from localoffer.imports.values.answers import parse_booking
 from localoffer.listings.provenance import get_unpublished_cells
 from localoffer.models import Booking, Service
 

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from localoffer.imports.formats.table.cautions import CHECK_PLACES
+from localoffer.imports.formats.table.schedules import CHECK_PLACES
 from localoffer.models import Schedule, Service
 from localoffer.oruk.serializers import serialize_schedule
 from tests.localoffer.support.guesses import summarise

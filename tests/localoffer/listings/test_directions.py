@@ -4,7 +4,7 @@ from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
-from localoffer.listings.presenters.directions import get_directions_url
+from localoffer.listings.presenters.places import get_directions_url
 from localoffer.models import Location, LocationType
 
 HALL = {"name": "Quill Hall", "address_1": "1 Hall Street", "postal_code": "CV6 1AA"}

@@ -12,7 +12,7 @@ from django.urls import reverse
 from localoffer.cards.hours import describe_opening
 from localoffer.imports.actions.run import import_services
 from localoffer.models import GuideIndexPage, Location, Schedule, Service, ServiceAtLocation, Status
-from localoffer.places_to_go.hours import check_days
+from localoffer.places_to_go.selectors import check_days
 from localoffer.schedules.school_calendar import school_calendar
 from search.models import Postcode
 from signpost.settable_clock import LONDON

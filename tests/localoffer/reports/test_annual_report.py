@@ -24,8 +24,7 @@ from governance.signals import draft_discarded
 from governance.states import EditionState
 from localoffer.coverage.selectors import get_checklist
 from localoffer.exceptions import ActionError
-from localoffer.feedback.actions.respond import answer, record_change
-from localoffer.feedback.actions.submit import withdraw
+from localoffer.feedback.actions import answer, record_change, withdraw
 from localoffer.lib.stored_reports import deserialize_report, serialize_report
 from localoffer.models import (
     AnnualReport,

@@ -20,7 +20,7 @@ from localoffer.coverage.selectors import CoverageStatus, get_checklist
 from localoffer.exceptions import ActionError
 from localoffer.imports.actions.run import import_services
 from localoffer.models import Kind, Schedule, Season, Service, ShortBreaksStatement, Status, Tier
-from localoffer.oruk.send_schema import send_schema
+from localoffer.oruk.openapi import send_schema
 from localoffer.reports.actions import create_statement_draft
 from localoffer.reports.short_breaks import get_short_breaks, infer_break_kinds
 from tests.accounts import signed_in

@@ -11,7 +11,7 @@ from django.core.management import CommandError, call_command
 
 from cms.operations.jobs.schedule import get_schedule
 from localoffer.models import ReviewLink, ReviewRequest, ReviewSettings
-from localoffer.reviews.actions.bounces import process_bounce
+from localoffer.reviews.actions.call import process_bounce
 from localoffer.reviews.actions.request import message_id, send_review_requests
 from signpost.background import mailbox
 from tests.localoffer.reviews.support import MONDAY, create_listing

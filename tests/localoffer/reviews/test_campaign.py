@@ -19,7 +19,7 @@ from localoffer.models import (
     ReviewSettings,
     Way,
 )
-from localoffer.reviews.actions import bounces
+from localoffer.reviews.actions import call
 from localoffer.reviews.actions.call import correct_address, record_phone_confirmation, record_unanswered_call
 from localoffer.reviews.actions.confirm import Confirmer, confirm
 from localoffer.reviews.actions.flag import flag
@@ -270,7 +270,7 @@ def test_only_a_bad_address_creates_a_task(action: str, status: str, taken: int)
     link = ReviewRequest.objects.get().links.get()
     report = REPORT.format(action=action, status=status, message_id=message_id(link)).encode()
 
-    assert bounces.process_bounce(report) == taken
+    assert call.process_bounce(report) == taken
     assert ReviewRequest.objects.bounced().count() == taken
 
 
@@ -280,8 +280,8 @@ def test_bounce_for_another_message_is_ignored() -> None:
 
     assert mail.outbox[0].extra_headers["Message-ID"] == message_id(ReviewRequest.objects.get().links.get())
     other = REPORT.format(action="failed", status="5.1.1", message_id="<1@elsewhere.example>")
-    assert bounces.process_bounce(other.encode()) == 0
-    assert bounces.process_bounce(b"Hello") == 0
+    assert call.process_bounce(other.encode()) == 0
+    assert call.process_bounce(b"Hello") == 0
 
 
 def test_unknown_mailbox_counts_as_a_bounce(monkeypatch: pytest.MonkeyPatch) -> None:

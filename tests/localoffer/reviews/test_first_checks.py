@@ -22,7 +22,7 @@ from localoffer.reviews.actions.confirm import Confirmer, confirm
 from localoffer.reviews.actions.flag import flag
 from localoffer.reviews.actions.hide import hide_overdue
 from localoffer.reviews.actions.request import send_review_requests
-from localoffer.reviews.first_checks import get_first_checks
+from localoffer.reviews.selectors import get_first_checks
 from tests.accounts import signed_in
 from tests.localoffer.reviews.support import MONDAY, create_listing
 

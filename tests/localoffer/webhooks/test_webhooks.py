@@ -23,7 +23,7 @@ from cms.models import User
 from localoffer.lib import safe_http
 from localoffer.listings.actions.suspend import suspend
 from localoffer.models import ChangedListing, ListingChange, MessageState, Service, Webhook, WebhookMessage
-from localoffer.webhooks import delivery, feeds
+from localoffer.webhooks import delivery, views
 from localoffer.webhooks.delivery import RETRY_DELAYS, deliver
 from localoffer.webhooks.events import process_queued_changes
 from search.indexing import actions as indexing_actions
@@ -87,7 +87,7 @@ def test_queue_entry_rolls_back_with_the_change(swimming: Service) -> None:
 
 
 def test_atom_feed_is_paged(client: Client, swimming: Service, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(feeds, "PAGE_SIZE", 3)
+    monkeypatch.setattr(views, "PAGE_SIZE", 3)
     first = client.get(ATOM)
     page = BeautifulSoup(first.content, "xml")
     following = page.find("link", rel="next")["href"]

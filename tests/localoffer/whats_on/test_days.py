@@ -6,7 +6,7 @@ import pytest
 
 from localoffer.imports.actions.run import import_services
 from localoffer.models import AccessFact, Answer, Booking, CostOption, Location, Phone, Schedule, Service
-from localoffer.whats_on.rows import PAGE_SIZE
+from localoffer.whats_on.presenters import PAGE_SIZE
 from signpost import settable_clock
 from tests.localoffer.support.council import TODAY, access_term, club, page, text
 

@@ -17,7 +17,7 @@ from localoffer.reviews.actions.flag import flag
 from localoffer.schedules.school_calendar import school_breaks, school_calendar
 from localoffer.search.carried import MAX_DAYS
 from localoffer.whats_on.filters import parse_selection
-from localoffer.whats_on.rows import MAX_PAGE_ROWS, PAGE_SIZE
+from localoffer.whats_on.presenters import MAX_PAGE_ROWS, PAGE_SIZE
 from localoffer.whats_on.selectors import get_week_highlights
 from search.pipeline.parameters import SearchParameters
 from search.query import SearchRequest

@@ -6,8 +6,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from localoffer.when.reader import read_when
+from localoffer.when.tokens import WORDS
 from localoffer.when.types import Doubt
-from localoffer.when.words import WORDS
 
 WEEKDAYS = "MO,TU,WE,TH,FR"
 SHOWN = (

@@ -7,7 +7,7 @@ from django.forms import modelform_factory
 from cms.models import SiteSettings
 from cms.models.settings_form import SiteSettingsForm
 from localoffer.models import SharedContact
-from localoffer.shared_contacts.forms import CrisisNumberForm, SharedContactForm
+from localoffer.shared_contacts.admin import CrisisNumberForm, SharedContactForm
 from search.crisis.admin import CrisisContactForm
 from search.crisis.site_contacts import contact_rows
 from search.models import CrisisContact

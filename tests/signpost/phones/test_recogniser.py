@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from cms.templating.filters import text_number
-from localoffer.imports.values.phones import correct_phones
+from localoffer.imports.values.contacts import correct_phones
 from localoffer.lib.personal_data import find_personal_data
 from localoffer.listings.presenters.contacts import present_contacts
 from localoffer.models import Contact, Phone

@@ -10,7 +10,7 @@ from cms.starter.permissions import can_manage as can_manage_pages
 from cms.starter.selectors import get_progress
 from governance.ui.fields import DayInput
 from localoffer.models import OfferSettings, SchoolTerm
-from localoffer.schedules.admin.school_year_form import validate_term_dates
+from localoffer.schedules.admin.school_terms import validate_term_dates
 from search.crisis.admin import LocalNumbersForm
 from signpost.inputs.phone import clean_phone_field
 

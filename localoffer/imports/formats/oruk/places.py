@@ -1,21 +1,29 @@
-"""Map a service's venues, with their addresses, accessibility and closures."""
+"""Map a service's venues, with their addresses, accessibility and closures.
 
+A closure is an Open Referral UK 1.0 holiday schedule, which closes a service or changes its hours.
+"""
+
+from dataclasses import dataclass
+from datetime import date, time, timedelta
 from uuid import UUID, uuid5
 
 from localoffer.imports.formats.base import derive_uuid, drop_empty, join_lines
-from localoffer.imports.formats.closures import apply_closure, closure_as_schedule, read_closure
 from localoffer.imports.formats.oruk import records
 from localoffer.imports.formats.oruk.parts import PartsMapper
+from localoffer.imports.formats.oruk.records import Holiday
+from localoffer.imports.formats.recurrence import as_text, days_between, describe_hours, describe_period
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing, PlaceRow, Values
 from localoffer.imports.values.access import parse_feature
-from localoffer.models import Answer
+from localoffer.models import Answer, Season
 from localoffer.models.taxonomy import FORMER_NAMES
 from localoffer.oruk.send_text import (
     describe_access,
     strip_generated_text,
 )
 
+# A longer closure is not listed date by date.
+LONGEST_CLOSURE = timedelta(days=3 * 366)
 _STREET_LINES = ("address_1", "address_2", "address_3", "address_4")
 
 
@@ -34,17 +42,17 @@ class PlacesMapper(PartsMapper):
         places = result.places or []
         entries = [(item, self.place_ids.get(item.service_at_location_id)) for item in service.holiday_schedules]
         for item, place in (*entries, *self.place_holidays):
-            closure = read_closure(item)
+            closure = _read_closure(item)
             self.store_extra(item)
             if closure is None:
                 continue
             # The service's own sessions go on at its other venues.
             owners: list[Listing | PlaceRow] = [place] if place and len(places) > 1 else [result, *places]
             shown = [
-                apply_closure(closure, schedules) for owner in owners if (schedules := owner.parts.get("schedules"))
+                _apply_closure(closure, schedules) for owner in owners if (schedules := owner.parts.get("schedules"))
             ]
             if not shown or not all(shown):
-                note = closure_as_schedule(closure, owners[0].id)
+                note = _closure_as_schedule(closure, owners[0].id)
                 schedules = owners[0].parts.setdefault("schedules", [])
                 if note not in schedules:
                     schedules.append(note)
@@ -159,3 +167,83 @@ def _add_venue_parts(place: PlaceRow, parts: dict[str, list[Values]]) -> None:
             for row in rows
             if row | {"oruk_id": None} not in known
         ]
+
+
+@dataclass(frozen=True, slots=True)
+class Closure:
+    """A period without the usual sessions. If it has `opens_at`, they run at that time instead."""
+
+    first: date | None
+    last: date | None
+    opens_at: time | None = None
+    closes_at: time | None = None
+
+    @property
+    def period(self) -> tuple[date, date] | None:
+        """The first and last days, or None if the dates between them cannot be listed."""
+        if self.first and self.last and timedelta(0) <= self.last - self.first <= LONGEST_CLOSURE:
+            return self.first, self.last
+        return None
+
+    def __str__(self) -> str:
+        state = f"Open {describe_hours(self.opens_at, self.closes_at)}" if self.opens_at else "Closed"
+        return f"{state} {describe_period(self.first, self.last) or 'on some holidays'}."
+
+
+def _read_closure(holiday: Holiday) -> Closure | None:
+    """Return the closure or change of hours in a holiday schedule, or None if it has neither."""
+    opens = holiday.prefer("opens_at", "open_at")
+    first = holiday.start_date
+    last = holiday.end_date
+    if holiday.closed or (holiday.closed is None and not opens and (first or last)):
+        return Closure(first, last)
+    return Closure(first, last, opens, holiday.closes_at) if opens else None
+
+
+def _apply_closure(closure: Closure, schedules: list[Values]) -> bool:
+    """Cancel or move the sessions during `closure`, in place. Returns False if it must also be stated as text."""
+    if closure.period is None:
+        if closure.first or closure.last:
+            schedules[:] = [as_text(item) if _may_overlap(closure, item) else item for item in schedules]
+        return False
+    is_shown = bool(schedules)
+    for schedule in list(schedules):
+        days = days_between(schedule, *closure.period) if schedule["opens_at"] else []
+        if not days:
+            is_shown = is_shown and not closure.opens_at and bool(schedule["opens_at"]) and schedule["interval"] == 1
+            continue
+        if closure.opens_at:
+            if (closure.opens_at, closure.closes_at) == (schedule["opens_at"], schedule["closes_at"]):
+                continue
+            schedules.append(
+                schedule
+                | {
+                    "oruk_id": uuid5(schedule["oruk_id"], str(closure)),
+                    "dtstart": days[0],
+                    "valid_from": days[0],
+                    "valid_to": days[-1],
+                    "opens_at": closure.opens_at,
+                    "closes_at": closure.closes_at,
+                    "description": "",
+                }
+            )
+        schedule["except_dates"] = sorted({*schedule["except_dates"], *(day.isoformat() for day in days)})
+    return is_shown
+
+
+def _closure_as_schedule(closure: Closure, owner: UUID) -> Values:
+    """Return a schedule that only describes `closure`. It has no end date, which would mark the listing as ended."""
+    return {
+        "oruk_id": uuid5(owner, str(closure)),
+        **dict.fromkeys(("valid_from", "valid_to", "dtstart", "opens_at", "closes_at")),
+        **dict.fromkeys(("freq", "byday", "bymonthday", "schedule_link", "attending_type", "notes"), ""),
+        "interval": 1,
+        "season": Season.ALL_YEAR.value,
+        "except_dates": [],
+        "description": str(closure),
+    }
+
+
+def _may_overlap(closure: Closure, schedule: Values) -> bool:
+    first, last = sorted((closure.first or date.min, closure.last or date.max))
+    return bool((schedule["valid_from"] or date.min) <= last and first <= (schedule["valid_to"] or date.max))

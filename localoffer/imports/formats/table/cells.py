@@ -1,15 +1,16 @@
 """Read the ages, cost, contact details and address in a table's row, and warn about any that are unclear."""
 
 import re
+from contextlib import suppress
 from dataclasses import dataclass
+from datetime import date, datetime
 from typing import Any
 
 from pydantic import TypeAdapter
 
 from localoffer.imports.formats.table.columns import PLAIN_FIELDS, SESSION
 from localoffer.imports.formats.table.entry import AGES, PLACE, Entry
-from localoffer.imports.values import age_dates
-from localoffer.imports.values.charges import CHARGES_APPLY
+from localoffer.imports.values.answers import CHARGES_APPLY
 from localoffer.imports.values.contacts import Contacts, parse_contacts, split_email_note
 from localoffer.lib.contacts import is_named_after, is_personal_name
 from localoffer.lib.values.ages import AgeRange, parse_age, parse_age_groups, parse_age_range
@@ -20,6 +21,9 @@ from localoffer.models.locations import FULL_POSTCODE, format_postcode, outcode_
 from signpost.phones.recogniser import find_numbers
 from signpost.tables.dates import parse_uk_date
 
+DATE = re.compile(r"(\d+[-/]\d+[-/]\d{4}|\d{4}-\d+-\d+|\d+-[A-Z][a-z]{2}|[A-Z][a-z]{2}-\d\d)(?:[ T][\d:]+(?: AM)?)?")
+_OLDEST_AGE = 25
+_OLDEST_SCHOOL_AGE = 19
 _BOOLEAN = TypeAdapter(bool)
 PLACEHOLDERS = {"", "-", "n/a", "na", "none", "no limit", "any"}
 FIGURE = re.compile(r"[$€(-]*\d[\d\s.,)-]*(?:e[-+]\d+)?|nan|inf", re.IGNORECASE)
@@ -63,7 +67,7 @@ def repair_cells(entry: Entry) -> None:
         text = entry.fields[code]
         if _NO_VALUE.fullmatch(text) or (code in SESSION and text.casefold() == "none"):
             del entry.fields[code]
-    if match := age_dates.DATE.fullmatch(entry.fields.get("ages", "")):
+    if match := DATE.fullmatch(entry.fields.get("ages", "")):
         _repair_ages(entry, match[1])
     if entry.is_free is not None:
         _add_free_answer(entry)
@@ -89,7 +93,7 @@ def _add_free_answer(entry: Entry) -> None:
 
 
 def _repair_ages(entry: Entry, text: str) -> None:
-    limits = age_dates.find_typed_numbers(text)
+    limits = _find_typed_numbers(text)
     if limits and limits[0] < limits[1]:
         ages = f"{limits[0]} to {limits[1]}"
         entry.fields["ages"] = ages
@@ -347,3 +351,27 @@ def read_point(entry: Entry) -> dict[str, float]:
         elif text:
             entry.warn(name.capitalize(), f"“{entry.fields[name][:40]}” is not a number")
     return point
+
+
+def _find_typed_numbers(text: str) -> tuple[int, int] | None:
+    """A UK spreadsheet reads "5-11" as 5 November this year, and "11-16" as 1 November 2016."""
+    if month := _parse_date(text, "%b-%y"):
+        return month.month, month.year % 100
+    if day := _parse_date(f"{text}-2000", "%d-%b-%Y"):
+        return day.day, day.month
+    day = _parse_date(text, "%Y-%m-%d") or _parse_date(text, "%d/%m/%Y")
+    if day is None:
+        return None
+    year = day.year % 100
+    if day.day > 1 or year > _OLDEST_AGE:
+        return day.day, day.month
+    if year <= _OLDEST_SCHOOL_AGE:
+        return day.month, year
+    # 1 May 2025 is either "5-25", or "1-5" typed in that year.
+    return None
+
+
+def _parse_date(text: str, pattern: str) -> date | None:
+    with suppress(ValueError):
+        return datetime.strptime(text, pattern).date()  # noqa: DTZ007 (only the date is used)
+    return None

@@ -4,21 +4,27 @@ import re
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from datetime import date
+from functools import lru_cache
 from typing import Self
 from uuid import UUID
 
 from localoffer.imports.formats.table.columns import CODES, SKIP
-from localoffer.imports.formats.table.day_columns import find_day, read_day_cell
 from localoffer.imports.formats.warnings import ask, warn
 from localoffer.imports.term_mapping import key
 from localoffer.imports.values.access import Statement, parse_access, parse_column
-from localoffer.imports.values.booking import parse_booking
-from localoffer.imports.values.charges import parse_charge
+from localoffer.imports.values.answers import parse_booking, parse_charge
 from localoffer.imports.values.waits import read_wait_cell
 from localoffer.lib.values.prices import states_price
 from localoffer.listings.provenance import COLUMN_SUFFIX, NOTES_HEADING, get_unpublished_cells
 from localoffer.models.locations import format_postcode
+from localoffer.schedules.descriptions import DAY_NAMES
+from localoffer.when.claims import split_words
+from localoffer.when.tokens import WORDS
+from localoffer.when.types import DAY_CODES, Kind
 
+_OTHER_WORDS = {"hours", "hrs", "time", "times", "opening", "open", "session", "sessions", "on"}
+_NOT_OPEN = {"closed", "close", "shut", "no", "n", "false", "0", "none", "n/a", "na", "-", "–", "—", "not open"}
+_TICKS = {"yes", "y", "true", "1", "✓", "✔", "open"}
 AGES = ("ages", "minimum_age", "maximum_age")
 PLACE = ("place", "address", "city", "postcode")
 # The values of a yes/no column.
@@ -78,7 +84,7 @@ class Entry:
             elif code == "accessibility" or (code == "application" and _is_physical_access(heading, cell)):
                 entry.access += parse_column(heading, cell)
             elif code == "day_hours" or (code == "times" and find_day(heading)):
-                entry._add("day_hours", read_day_cell(heading, cell))
+                entry._add("day_hours", _read_day_cell(heading, cell))
             elif code in ("publish", "withhold"):
                 entry._read_permission(cell, code)
             elif cell:
@@ -189,3 +195,25 @@ class Entry:
 def _is_physical_access(heading: str, cell: str) -> bool:
     """A column headed “Access” may be about referrals or about the building."""
     return key(heading) == "access" and any(statement.point for statement in parse_access(cell))
+
+
+@lru_cache(maxsize=256)
+def find_day(heading: str) -> str:
+    """Return “Monday” for a heading such as “Mon” or “Opening hours (Monday)”, or else an empty string."""
+    words = [word for word in split_words(heading) if word not in _OTHER_WORDS]
+    if len(words) != 1 or words[0] not in WORDS:
+        return ""
+    kind, codes = WORDS[words[0]]
+    if kind not in (Kind.DAY, Kind.DAYS) or len(codes) != 1:
+        return ""
+    return DAY_NAMES[DAY_CODES.index(codes[0])]
+
+
+def _read_day_cell(heading: str, cell: str) -> str:
+    """Return the cell with its day, as “Monday 9-5”. A tick gives only the day, and “Closed” nothing."""
+    answer = cell.casefold().rstrip(".")
+    if not cell or answer in _NOT_OPEN:
+        return ""
+    if answer in _TICKS:
+        return find_day(heading)
+    return f"{find_day(heading)} {cell}".strip()

@@ -13,7 +13,7 @@ from localoffer.imports.formats.table.columns import (
     SESSION,
     SKIP,
 )
-from localoffer.imports.formats.table.day_columns import find_day
+from localoffer.imports.formats.table.entry import find_day
 from localoffer.imports.values.access import parse_feature
 from localoffer.listings.access.features import tidy_question
 from signpost.tables.headings import heading_key

@@ -22,7 +22,7 @@ from localoffer.imports.formats.unsure import is_offer
 from localoffer.imports.term_mapping import key
 from localoffer.imports.types import OLD_URLS_KEY, PLACE_KEY
 from localoffer.imports.values.access import Statement
-from localoffer.imports.values.charges import CHARGES_APPLY
+from localoffer.imports.values.answers import CHARGES_APPLY
 from localoffer.lib.values.prices import parse_price
 from localoffer.listing_fields import nest_by_api_path
 from localoffer.listings.provenance import NOTES_HEADING

@@ -2,8 +2,7 @@ import pytest
 
 from localoffer.imports.formats.oruk.records import Phone
 from localoffer.imports.formats.warnings import ImportWarnings
-from localoffer.imports.values.contacts import Contacts, parse_contacts
-from localoffer.imports.values.phones import correct_phones
+from localoffer.imports.values.contacts import Contacts, correct_phones, parse_contacts
 
 A, B, MOBILE, EMAIL = "01632 960114", "01632 960115", "07700 900123", "toys@example.org"
 

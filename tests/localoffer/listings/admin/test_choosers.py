@@ -5,7 +5,7 @@ from bs4 import BeautifulSoup
 from django.test import Client
 from wagtail.models import ModelLogEntry
 
-from localoffer.listings.admin.chooser_forms import NewOrganizationForm, NewVenueForm
+from localoffer.listings.admin.choosers import NewOrganizationForm, NewVenueForm
 from localoffer.models import Location, Organization, Service
 from tests.accounts import signed_in
 

@@ -6,7 +6,7 @@ import pytest
 from bs4 import BeautifulSoup
 from django.urls import reverse
 
-from localoffer.listings.admin.chooser_forms import NewListingForm
+from localoffer.listings.admin.choosers import NewListingForm
 from localoffer.models import Contact, Kind, Location, Phone, Schedule, Service, ServiceAtLocation, Status
 from localoffer.whats_on.visibility import Visibility
 from tests.localoffer.support.content import add_saturday_club

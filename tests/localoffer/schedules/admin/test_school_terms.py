@@ -10,7 +10,7 @@ from icalendar import Calendar
 from wagtail.models import ModelLogEntry
 
 from localoffer.models import Schedule, SchoolTerm, Season
-from localoffer.schedules.admin.school_year_form import suggest_year
+from localoffer.schedules.admin.school_terms import suggest_year
 from tests.accounts import signed_in
 from tests.cms.launch.onboarding.support import finish_list
 from tests.localoffer.support.editors import dashboard_links, form_of

@@ -9,7 +9,7 @@ from django.test import Client
 from django.urls import reverse
 
 from localoffer.models import Schedule, Service
-from localoffer.schedules.admin.sessions.forms import SessionForm
+from localoffer.schedules.admin.sessions import SessionForm
 from tests.accounts import signed_in
 from tests.localoffer.support.editors import form_of, read_form
 

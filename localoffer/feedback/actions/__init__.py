@@ -1,1 +1,0 @@
-"""Submit, moderate and respond to comments."""

@@ -1,1 +1,0 @@
-"""Check times: the queue of imported sessions whose days and times need an editor."""

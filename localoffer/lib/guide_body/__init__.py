@@ -1,1 +1,0 @@
-"""Write the blocks of a guide as Markdown."""

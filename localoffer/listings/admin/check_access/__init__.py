@@ -1,1 +1,0 @@
-"""Check access and booking: a venue’s accessibility and how to join its listings, suggested from their text."""

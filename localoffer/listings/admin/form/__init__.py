@@ -1,1 +1,0 @@
-"""The layout and panels of the listing form."""

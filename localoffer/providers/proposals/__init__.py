@@ -1,1 +1,0 @@
-"""The short pages on which anyone can propose a new listing."""

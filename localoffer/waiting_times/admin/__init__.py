@@ -1,1 +1,0 @@
-"""The screen on which an editor updates every waiting time."""
