@@ -739,7 +739,7 @@ class Checkpoint:
     SIGNATURE = re.compile(r"— ([^\s+]+) ([A-Za-z0-9+/=]+)")
     # The link in minutes, packs and cover reports. It is only parsed, never fetched.
     LINK = re.compile(r"https?://\S+/(?P<size>[0-9]+)/(?P<root>[0-9a-f]{64})/\?ledger=(?P<origin>[^&\s]+)\S*")
-    # The one-line format in the minutes of releases 1 to 5. A PDF may wrap it, even inside the hash.
+    # The one line, "origin size root", in minutes printed without a link. A PDF may wrap it, even in the hash.
     PRINTED = re.compile(r"(\S+)\s+(0|[1-9][0-9]{0,17})\s+((?:[A-Za-z0-9+/]\s*){43}=)")
 
     def __init__(self, data: bytes) -> None:

@@ -12,7 +12,7 @@ from governance.documents.pages import GovernedPage
 from governance.models import Document, Judgement, Pin
 from governance.models.hiding.reader import unredacted
 from governance.plan import snapshot
-from governance.plan.priority_offers.panels import PriorityOffersPanel
+from governance.plan.priority_offers.admin import PriorityOffersPanel
 from signpost.blocks import ContentField
 from signpost.blocks.panels import WordImportPanel
 

@@ -12,7 +12,7 @@ from governance.core.ledger import chain
 from governance.core.ledger.actors import Actor
 from governance.decisions.actions import reminders
 from governance.models import Condition, MeetingAction, Person, PlanAction
-from governance.plan.actions import owners
+from governance.plan.actions import progress
 from governance.rules.dates import WorkingDays
 from localoffer.schedules.school_calendar import load_bank_holidays
 from signpost.home.tasks import TaskRow
@@ -74,4 +74,4 @@ def _record_reminders(person: Person, tasks: Iterable[TaskRow], by: Actor) -> No
             case MeetingAction() | Condition() as owed:
                 reminders.record_reminder(owed=owed, person=person, by=by)
             case PlanAction() as action:
-                owners.record_reminder(action=action, by=by)
+                progress.record_reminder(action=action, by=by)

@@ -15,7 +15,7 @@ from django.utils.text import capfirst
 
 from governance.coproduction import exports as coproduction_exports
 from governance.coproduction import selectors as coproduction_selectors
-from governance.coproduction.tally import Tally, take_tally
+from governance.coproduction.comments import Tally, take_tally
 from governance.core.files import snapshot_html
 from governance.core.ledger import verification
 from governance.core.redaction import report_files

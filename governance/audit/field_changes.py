@@ -1,4 +1,7 @@
-"""Timeline lines, and the field changes shown with them, such as “place: from “Room 2” to “Council House””."""
+"""Timeline lines, and the field changes shown with them, such as “place: from “Room 2” to “Council House””.
+
+A row's simple-history records cover rows that are not in the ledger, and personal data, which it holds only as digests.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -6,9 +9,11 @@ from dataclasses import dataclass
 from datetime import datetime, time
 from typing import Any
 
+from django.contrib.auth import get_user_model
 from django.db.models import DateTimeField, Field, ForeignKey, Model, TimeField
 
 from governance.core.ledger.canonical_json import canonical
+from governance.core.ledger.serializers import subject_of
 from governance.meetings.minutes import minutes_text
 from governance.models.base import Ledgered
 from signpost.comparison.changes import Words
@@ -113,3 +118,41 @@ def display_value(field: Field, value: Any, names: RelatedNames) -> str:
         return "; ".join(", ".join(str(part) for part in row.values() if part) for row in value)
     text = canonical(value).decode() if isinstance(value, list | dict) else str(value)
     return minutes_text.to_plain_text(text)
+
+
+_UNKNOWN_USER = "The system or an unknown user"
+# Keyed by simple-history's `history_type`.
+VERBS = {"+": "added", "~": "edited", "-": "deleted"}
+
+
+def list_history_lines(row: Model) -> list[Line]:
+    """Return a line for each change, oldest first."""
+    history: Any = getattr(row, "history", None)
+    if history is None:
+        return []
+    records = list(history.order_by("history_id"))
+    columns = [field.attname for field in row._meta.concrete_fields if field.editable or field.primary_key]
+    states = [{name: _serialize(getattr(record, name)) for name in columns} for record in records]
+    names = RelatedNames((type(row), state) for state in states)
+    people = _user_names(records)
+    result = []
+    for number, record in enumerate(records):
+        changes = diff_rows(type(row), states[number - 1], states[number], names) if number else ()
+        sentence = f"{people.get(record.history_user_id, _UNKNOWN_USER)} {VERBS[record.history_type]} {row}."
+        result.append(
+            Line(0, record.history_date, sentence, record.history_change_reason or "", subject_of(row), changes)
+        )
+    return result
+
+
+def name_user(user: Any) -> str:
+    return (user.get_full_name() or str(user)) if user else _UNKNOWN_USER
+
+
+def _serialize(value: Any) -> Any:
+    return value.isoformat() if hasattr(value, "isoformat") else value
+
+
+def _user_names(records: list[Any]) -> dict[int, str]:
+    accounts = get_user_model().objects.filter(pk__in={record.history_user_id for record in records})
+    return {user.pk: name_user(user) for user in accounts}

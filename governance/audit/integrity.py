@@ -8,12 +8,14 @@ failure, because the public sees the snapshot.
 import hashlib
 import json
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass, field
+from dataclasses import asdict, dataclass, field
+from datetime import datetime
 from itertools import islice
 from typing import Any
 
 from django.db.models import Max, Model
 from django.template.defaultfilters import pluralize
+from django.utils import timezone
 from wagtail.models import Page
 
 from governance.core.files import storage
@@ -28,6 +30,8 @@ from governance.documents.pages import GovernedPage
 from governance.models import Edition, Erasure, KeptFile, LedgerEntry, LedgerPayload, Pin, PinnedFile
 from governance.models.hiding.reader import unredacted
 from governance.verify import is_sha256
+from signpost.dates import format_date, format_time
+from signpost.durable_files import write_durably
 
 
 @dataclass(frozen=True, slots=True)
@@ -262,3 +266,44 @@ def _check_live_pages(readings: Iterable[approval_status.PublicAccess]) -> Itera
 
 def _describe_gap(first: int, last: int) -> str:
     return f"Entry {first} is missing" if first == last else f"Entries {first} to {last} are missing"
+
+
+@dataclass(frozen=True, slots=True)
+class Check:
+    """The time and result of an integrity check."""
+
+    at: datetime
+    report: Report
+
+    @property
+    def sentence(self) -> str:
+        local = timezone.localtime(self.at)
+        when = f"Checked on {format_date(local)} at {format_time(local)}"
+        if self.report.is_whole:
+            return f"{when}: no problems found in {self.report.entries} entries, the records or the stored files."
+        return f"{when}: the integrity check failed. Do not make any changes. Contact your site administrator."
+
+
+def save_last_check(report: Report) -> Check:
+    """Store the result of a check that has just run, replacing the previous one."""
+    check = Check(timezone.now(), report)
+    data = json.dumps({"at": check.at.isoformat()} | asdict(report))
+    # Owner-only, because the findings may name records that are not public.
+    write_durably(checkpoints.folder() / "last-check.json", data.encode(), mode=0o600)
+    return check
+
+
+def load_last_check() -> Check | None:
+    """Return the last check, or None if there is none or its file is unreadable."""
+    try:
+        data = json.loads((checkpoints.folder() / "last-check.json").read_text())
+        report = Report(
+            entries=data["entries"],
+            head=data["head"],
+            problems=tuple(data["problems"]),
+            differences=tuple(data["differences"]),
+            erased=tuple(data.get("erased", ())),
+        )
+        return Check(datetime.fromisoformat(data["at"]), report)
+    except (OSError, ValueError, KeyError, TypeError):
+        return None

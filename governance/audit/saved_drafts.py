@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from wagtail.models import Revision
 
-from governance.audit.record_history import name_user
+from governance.audit.field_changes import name_user
 from governance.models import Edition
 from signpost.comparison.changes import Comparison
 from signpost.dates import format_date_time

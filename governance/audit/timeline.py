@@ -1,21 +1,25 @@
 """Select the history of a record, or a filtered page of the whole audit trail."""
 
-from dataclasses import replace
+import json
+from dataclasses import dataclass, replace
 from datetime import date, datetime, time
-from itertools import pairwise
-from typing import NamedTuple
+from itertools import groupby, pairwise
+from typing import Any, NamedTuple
 
 from django.db.models import Model, Q, QuerySet
 from django.utils import timezone
+from django.utils.text import get_text_list
+from wagtail.models import PageLogEntry
 
-from governance.audit import attendance_history, draft_history, record_history
+from governance.audit import field_changes
 from governance.audit.descriptions import actor_names, sentences
-from governance.audit.field_changes import FieldChange, Line
+from governance.audit.field_changes import FieldChange, Line, name_user
 from governance.core.ledger import registry as ledger_registry
 from governance.core.ledger.actors import account_reference, actor_reference
 from governance.core.ledger.serializers import format_timestamp, subject_of
 from governance.documents import text_diff
 from governance.models import (
+    Attendance,
     Body,
     Confirmation,
     Decision,
@@ -33,6 +37,11 @@ from governance.models import (
     ThemeSource,
 )
 from governance.models.hiding.kinds import KINDS_BY_CATEGORY
+from governance.models.hiding.reader import unredacted
+from signpost.dates import format_date_time
+
+# The ledger records these events itself.
+_LEFT_OUT = ("wagtail.publish", "wagtail.workflow")
 
 
 class Category(NamedTuple):
@@ -99,7 +108,7 @@ def of_edition(edition: Edition) -> list[Line]:
             for decision in decisions.filter(confirmation__isnull=False).select_related("confirmation")
         ),
     )
-    return draft_history.fold_saves(merge(_with_text_changes(edition, ledger_lines), draft_history.lines(edition)))
+    return _fold_saves(merge(_with_text_changes(edition, ledger_lines), _list_draft_lines(edition)))
 
 
 def of_coproduction(edition: Edition) -> list[Line]:
@@ -131,7 +140,9 @@ def of_body(body: Body) -> list[Line]:
 
 def of_person(person: Person) -> list[Line]:
     """Return the history of a person's details, appointments and memberships."""
-    return merge(of_rows(*person.appointments.all(), *person.memberships.all()), record_history.lines(person))
+    return merge(
+        of_rows(*person.appointments.all(), *person.memberships.all()), field_changes.list_history_lines(person)
+    )
 
 
 def merge(*timelines: list[Line]) -> list[Line]:
@@ -153,7 +164,7 @@ def get_last_edit(row: Model) -> tuple[str, datetime]:
 
 def of_meeting(meeting: Meeting) -> list[Line]:
     """Return the history of a meeting and its related records, including changes in headcount."""
-    return attendance_history.add_headcount_changes(meeting, of_rows(*_meeting_records(meeting)))
+    return _add_headcount_changes(meeting, of_rows(*_meeting_records(meeting)))
 
 
 def _meeting_records(meeting: Meeting) -> list[Model]:
@@ -181,7 +192,7 @@ def of_record(row: Model) -> list[Line]:
             return of_person(row)
         case Route():
             return of_rows(row, *row.stages.all())
-    return of_rows(row) if type(row) in ledger_registry.recorded_models() else record_history.lines(row)
+    return of_rows(row) if type(row) in ledger_registry.recorded_models() else field_changes.list_history_lines(row)
 
 
 def of_rows(*rows: Model) -> list[Line]:
@@ -196,3 +207,79 @@ def _entries_for(*rows: Model) -> QuerySet[LedgerEntry]:
 def _timestamp(day: date, clock: time) -> str:
     """Return a timestamp in the ledger's format, which sorts as text. No entry is older than the year 2000."""
     return format_timestamp(timezone.make_aware(datetime.combine(max(day, date(2000, 1, 1)), clock)))
+
+
+def _add_headcount_changes(meeting: Meeting, lines: list[Line]) -> list[Line]:
+    """Return the meeting's timeline lines, with a sentence added to each one that changed the headcount."""
+    attendance = {
+        f"attendance:{attendance.pk}": attendance for attendance in meeting.attendance.select_related("membership")
+    }
+    entries = LedgerEntry.objects.filter(subject__in=attendance, payload__isnull=False).order_by("seq")
+    notes: dict[int, str] = {}
+    present: dict[str, bool] = {}
+    with unredacted():  # only states and times are shown
+        payloads = list(entries.values_list("seq", "subject", "payload__canonical"))
+    for seq, subject, text in payloads:
+        row = json.loads(text)["row"]
+        before = sum(present.values())
+        was_known = subject in present
+        present[subject] = _is_present(row)
+        after = sum(present.values())
+        if was_known and before != after:
+            seat = attendance[subject].membership.get_seat_display()
+            notes[seq] = f"Attendance changed from {before} to {after}: the {seat} {_describe_change(row)}."
+    return [
+        replace(line, sentence=f"{line.sentence} {notes[line.seq]}") if line.seq in notes else line for line in lines
+    ]
+
+
+def _is_present(row: dict[str, Any]) -> bool:
+    """Return whether the member is recorded as present until the end."""
+    stretches = row.get("came_back") or []
+    left = stretches[-1].get("left") if stretches else row.get("left_at")
+    return row["state"] == Attendance.State.PRESENT and not left
+
+
+def _describe_change(row: dict[str, Any]) -> str:
+    if row["state"] != Attendance.State.PRESENT:
+        return "was absent"
+    return "was present" if _is_present(row) else "left"
+
+
+@dataclass(frozen=True, slots=True)
+class DraftSave(Line):
+    author: str = ""
+
+
+def _list_draft_lines(edition: Edition) -> list[Line]:
+    """Return a line for each log entry, oldest first."""
+    if edition.page_id is None:
+        return []
+    log = PageLogEntry.objects.filter(page_id=edition.page_id).select_related("user").order_by("timestamp")
+    return [_line(entry) for entry in log if not entry.action.startswith(_LEFT_OUT)]
+
+
+def _fold_saves(history: list[Line]) -> list[Line]:
+    """Replace each unbroken run of draft saves with one line, dated at the last save."""
+    folded: list[Line] = []
+    for _, group in groupby(history, key=type):
+        run = list(group)
+        authors = [line.author for line in run if isinstance(line, DraftSave)]
+        if len(authors) < 2:
+            folded += run
+            continue
+        names = get_text_list(list(dict.fromkeys(authors)), "and")
+        since = format_date_time(run[0].at)
+        folded.append(Line(0, run[-1].at, f"{names} saved the draft {len(run)} times since {since}."))
+    return folded
+
+
+def _line(entry: PageLogEntry) -> Line:
+    who = name_user(entry.user)
+    if entry.action == "wagtail.edit":
+        return DraftSave(0, entry.timestamp, f"{who} saved the draft.", author=who)
+    if entry.action == "wagtail.create":
+        return Line(0, entry.timestamp, f"{who} created the draft page.")
+    # Wagtail's own message quotes page titles, which may have been redacted since.
+    action = entry.formatter.label if entry.formatter else entry.action
+    return Line(0, entry.timestamp, f"{who} updated the draft page ({str(action).lower()}).", entry.comment)

@@ -4,7 +4,7 @@ from django.urls import path, re_path
 from wagtail_modeladmin.options import modeladmin_register
 
 from governance.bodies import public
-from governance.bodies.admin import actions, home_tasks, views
+from governance.bodies.admin import home_tasks, views
 from governance.bodies.admin.viewsets import BodyAdmin, PersonAdmin
 from governance.ui import site
 from governance.ui.home_tasks import OfficerTasks
@@ -14,7 +14,7 @@ modeladmin_register(BodyAdmin)
 modeladmin_register(PersonAdmin)
 site.set_up_menu.add("Committees and boards", "governance_bodies_modeladmin_index", icon="group", order=10)
 site.set_up_menu.add("People", "governance_people_modeladmin_index", icon="user", order=20)
-site.add_buttons(actions.ACTIONS)
+site.add_buttons(views.ACTIONS)
 features.add_tasks(OfficerTasks(home_tasks.get_tasks))
 
 site.admin_urls.add(

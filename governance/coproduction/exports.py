@@ -5,8 +5,7 @@ from datetime import datetime
 
 from django.template.defaultfilters import pluralize
 
-from governance.coproduction.comments import Source
-from governance.coproduction.tally import Counts, Tally
+from governance.coproduction.comments import Counts, Source, Tally
 from governance.models import Edition, FeedbackTheme
 from governance.models.hiding.reader import redact_for_reader
 from signpost.dates import format_date

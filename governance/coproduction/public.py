@@ -12,7 +12,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_safe
 
-from governance.coproduction import promises, selectors
+from governance.coproduction import selectors
 from governance.coproduction.sections import Section, find_section
 from governance.core.files import snapshot_html
 from governance.documents import approval_status
@@ -76,7 +76,7 @@ def _find_missed_dates(responses: list[Response]) -> dict[int, date]:
     dated = [response.theme for response in responses if response.theme.due_on or response.action]
     ids = [theme.pk for theme in dated if theme.response_type == FeedbackTheme.ResponseType.WILL]
     today = timezone.localdate()
-    past_due = promises.list_past_due(promises.find_possibly_due(today).filter(pk__in=ids), today)
+    past_due = selectors.list_overdue_promises(selectors.find_possibly_due_promises(today).filter(pk__in=ids), today)
     return {promise.theme.pk: promise.due_on for promise in past_due if promise.is_late}
 
 

@@ -1,7 +1,7 @@
-"""Read a draft's co-production record: engagements, feedback themes and groups not yet engaged."""
+"""Read a draft's co-production record: who took part, feedback themes, promises and groups not yet engaged."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 
@@ -23,6 +23,10 @@ from governance.models import (
     ThemeSource,
     Workshop,
 )
+from governance.plan import selectors as plan_selectors
+from signpost.database.erasure import ERASED
+
+Event = Workshop | Consultation
 
 
 @dataclass(frozen=True, slots=True)
@@ -198,3 +202,66 @@ def get_gap(submission: Submission) -> EngagementGap | None:
     submitted_at = min(passage.started_at for passage in approval_status.get_continuous_passages(submission.passage))
     given = next((gap for gap in gaps if gap.recorded_on == timezone.localdate(submitted_at)), None)
     return _drop_if_empty(given)
+
+
+def get_event_groups(event: Event) -> list[StakeholderGroup]:
+    if event.pk is None:
+        return []
+    engagements = event.engagements.filter(is_removed=False)
+    return list(StakeholderGroup.objects.filter(pk__in=engagements.values("group")))
+
+
+def get_event_method(event: Event) -> str:
+    if isinstance(event, Workshop):
+        return Engagement.Method.WORKSHOP
+    if event.is_private:
+        return Engagement.Method.WRITTEN
+    return Engagement.Method.SURVEY
+
+
+def get_event_date(event: Event) -> date:
+    """Return the date of a workshop, of a circulation's latest comment, or of the last day for comments so far."""
+    if isinstance(event, Workshop):
+        return event.held_on
+    if event.is_private and (comment := event.comments.counted().last()):
+        return comment.received_on
+    return min(event.closes_on, event.cancelled_on or timezone.localdate())
+
+
+@dataclass(frozen=True, slots=True)
+class Promise:
+    """An answer that still says "We will" after its date."""
+
+    theme: FeedbackTheme
+    # Its own date or, if it has none, the date promised for its plan action.
+    due_on: date
+    # False if its action is ongoing or was completed, although the answer may still need updating.
+    is_late: bool
+
+
+def find_possibly_due_promises(on: date) -> QuerySet[FeedbackTheme]:
+    """Return the promises whose own date has passed, and those that take their date from an action."""
+    return FeedbackTheme.objects.filter(
+        Q(due_on__lt=on) | Q(due_on=None, action__isnull=False),
+        response_type=FeedbackTheme.ResponseType.WILL,
+        is_removed=False,
+        edition__in=Edition.objects.all(),
+    ).exclude(response=ERASED)
+
+
+def list_overdue_promises(themes: QuerySet[FeedbackTheme], on: date) -> list[Promise]:
+    """Return those of `find_possibly_due_promises()` that still say "We will" after their date, in a fixed number of queries."""
+    promises = _build_promises(themes.select_related("edition__document__overseen_by", "action"), on)
+    return [promise for promise in promises if promise.due_on < on]
+
+
+def _build_promises(themes: QuerySet[FeedbackTheme], on: date) -> Iterator[Promise]:
+    keys = {theme.action.key for theme in themes if theme.action and not theme.due_on}
+    actions = plan_selectors.progress_by_key(keys, on) if keys else {}
+    for theme in themes:
+        if theme.due_on:
+            yield Promise(theme, theme.due_on, is_late=True)
+        elif theme.action and (progress := actions.get(theme.action.key)):
+            yield Promise(theme, progress.promised_on, is_late=not (progress.is_delivered or progress.is_ongoing))
+        elif theme.action:  # it was removed from a draft plan
+            yield Promise(theme, theme.action.due_on, is_late=True)

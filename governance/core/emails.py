@@ -93,7 +93,7 @@ def notify_decision_confirmed(decision: Decision, *, state_before: str = "") -> 
     path = ""
     if _needs_changes(resolution):
         paragraphs.append(_MAKE_CHANGES)
-        path = _changes_path(resolution)
+        path = reverse("governance_admin:decision-changes", args=[resolution.pk])
     else:
         paragraphs.append(_describe_status(edition, f"“{name}”"))
     _notify_leads(edition, subject, "\n\n".join(filter(None, paragraphs)), path=path)
@@ -204,10 +204,6 @@ def notify_paper_taken_down(paper: Paper, copies: list[str]) -> None:
         f"Read the paper and the clerk’s reason. You can restore it from the same page:\n\n{url}"
     )
     notify(permissions.monitoring_officers(), f"Paper taken down: {paper.meeting}", message)
-
-
-def _changes_path(decision: Decision) -> str:
-    return reverse("governance_admin:decision-changes", args=[decision.pk])
 
 
 def _notify_leads(edition: Edition, subject: str, message: str, *, path: str = "") -> None:

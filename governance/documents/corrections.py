@@ -1,4 +1,4 @@
-"""List the corrections to an approved text, including those that earlier releases stored as decisions."""
+"""List the corrections to an approved text, including those that the ledger holds as decisions."""
 
 from dataclasses import dataclass
 from datetime import date

@@ -7,8 +7,8 @@ from wagtail.models import Page
 from wagtail.permissions import register_permission_policy
 
 from governance.documents import attachments, permissions
-from governance.documents.admin import actions, page_editor, recent_edits, views
-from governance.documents.admin.page_button import edition_button
+from governance.documents.admin import actions, page_editor, views
+from governance.documents.admin.page_editor import edition_button
 from governance.ui import site
 from signpost import features
 from signpost.blocks import choosers
@@ -24,6 +24,6 @@ hooks.register("before_edit_page", page_editor.subscribe_editor)
 hooks.register("register_page_header_buttons", edition_button)
 
 site.add_buttons(actions.ACTIONS, order=130)
-hooks.register("construct_homepage_panels", recent_edits.replace_recent_edits_panel)
+hooks.register("construct_homepage_panels", page_editor.replace_recent_edits_panel)
 
 site.admin_urls.add(path("editions/<int:pk>/download.<slug:form>", views.download, name="edition-download"))

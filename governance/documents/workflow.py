@@ -28,7 +28,7 @@ def sync_workflow(edition: Edition) -> None:
         _advance_to(_get_pending_position(passage), page, passage)
     else:
         _stop(page, passage)
-        _unlock(page)
+        Page.objects.filter(pk=page.pk).update(locked=False, locked_by=None, locked_at=None)
         # Deactivating hides the workflow from the admin's list but keeps its history.
         Workflow.objects.filter(name=_get_workflow_name(passage)).update(active=False)
         publishing.publish_edition(edition)
@@ -135,7 +135,3 @@ def _lock(page: Page) -> None:
         Page.objects.filter(pk=page.pk, locked=False).update(locked=True, locked_by=None, locked_at=timezone.now())
     if page.go_live_at or page.expire_at or page.locked_by_id:
         Page.objects.filter(pk=page.pk).update(go_live_at=None, expire_at=None, locked_by=None)
-
-
-def _unlock(page: Page) -> None:
-    Page.objects.filter(pk=page.pk).update(locked=False, locked_by=None, locked_at=None)

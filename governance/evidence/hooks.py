@@ -1,6 +1,6 @@
 """Register the screens for the evidence behind priorities."""
 
-from governance.evidence.admin import home_tasks, viewsets
+from governance.evidence.admin import citations, viewsets
 from governance.ui import site
 from governance.ui.home_tasks import OfficerTasks
 from signpost import features
@@ -12,4 +12,4 @@ features.add_viewsets(
     viewsets.FindingViewSet(),
 )
 site.delivery_menu.add("Evidence", "evidence_admin:index", icon="doc-full", order=30)
-features.add_tasks(OfficerTasks(home_tasks.get_tasks))
+features.add_tasks(OfficerTasks(citations.get_tasks))

@@ -24,7 +24,7 @@ from governance.indicators.imports.dfe import MAX_ERRORS, Extract
 from governance.indicators.imports.release import Release
 from governance.indicators.periods import START_MONTHS, Period, list_periods
 from governance.indicators.permissions import validate_editor, validate_reporter
-from governance.indicators.publication import list_revisions, set_import_dates, validate_release_date
+from governance.indicators.selectors import list_revisions, set_import_dates, validate_release_date
 from governance.indicators.values import LOCAL_RELEASE, add_label, format_reading, is_small_count, validate_value
 from governance.models import Indicator, Reading
 from governance.models.hiding.reader import unredacted

@@ -402,7 +402,7 @@ class Paper(Ledgered):
     late_reason = models.TextField("reason for late publication", blank=True)
     is_removed = models.BooleanField("removed before publication", default=False)
     published_at = models.DateTimeField(null=True, blank=True)
-    # For a draft: its comments and answers, counted at publication. See `governance.coproduction.tally`.
+    # For a draft: its comments and answers, counted at publication. See `governance.coproduction.comments`.
     comment_tally = models.JSONField("comments counted", null=True, blank=True)
     # The findings or earlier ratings in the cover report when it was issued (see `governance.evidence.changes`).
     evidence_shown = models.JSONField(null=True, blank=True)

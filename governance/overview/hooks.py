@@ -4,11 +4,11 @@ from django.urls import URLResolver, include, path
 from wagtail import hooks
 
 from governance.overview import plan_import, record_page, registers
-from governance.overview.home import call_in_tasks, next_meeting, own_actions
+from governance.overview.home import call_in_tasks, own_actions, views
 from governance.overview.home import views as home_views
 from governance.overview.tracker import views as tracker_views
 from governance.ui import site
-from governance.ui.buttons import views as button_views
+from governance.ui.buttons import registry as action_registry
 from governance.ui.home_tasks import OfficerTasks
 from signpost import features
 
@@ -23,13 +23,13 @@ site.governance_menu.add("Registers", "governance_admin:registers", icon="list-u
 features.add_tasks(own_actions.get_tasks)
 features.add_tasks(OfficerTasks(call_in_tasks.get_tasks))
 hooks.register("construct_homepage_panels", home_views.add_warnings_panel)
-hooks.register("construct_homepage_panels", next_meeting.add_next_meeting_panel)
+hooks.register("construct_homepage_panels", views.add_next_meeting_panel)
 hooks.register("construct_homepage_panels", home_views.add_scorecard_panel)
 
 site.admin_urls.add(
     path("", home_views.index, name="desk"),
     path("editions/", tracker_views.tracker, name="editions"),
-    path("actions/<slug:kind>/<int:pk>/<slug:name>/", button_views.open_action, name="act"),
+    path("actions/<slug:kind>/<int:pk>/<slug:name>/", action_registry.open_action, name="act"),
     path("imports/plan/", plan_import.ImportPlanView.as_view(), name="import-plan"),
     path("records/<slug:kind>/<int:pk>/", record_page.record, name="record"),
     path("records/<slug:kind>/<int:pk>/<slug:column>/", record_page.file, name="record-file"),

@@ -10,7 +10,7 @@ from django.db import transaction
 from django.urls import reverse
 
 from governance.approvals.prior_approvals.actions import add_document
-from governance.approvals.prior_approvals.admin.forms import DetailsForm
+from governance.approvals.prior_approvals.admin import DetailsForm
 from governance.approvals.prior_approvals.permissions import get_led_bodies
 from governance.core.files.actions import store_file
 from governance.documents.actions.editions import validate_begin_edition

@@ -6,7 +6,7 @@ from wagtail.log_actions import LogActionRegistry
 
 from governance.privacy.actions.erase_row import PAGE_LOG_ACTION
 from governance.privacy.admin import actions, home_tasks, views
-from governance.privacy.admin.registers import ErasureRegisterViewSet, HoldRegisterViewSet
+from governance.privacy.admin.views import ErasureRegisterViewSet, HoldRegisterViewSet
 from governance.ui import site
 from governance.ui.home_tasks import OfficerTasks
 from signpost import features

@@ -7,17 +7,16 @@ the same text may name other people.
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, datetime
 from typing import Any, TypeAlias
 
 from django.db.models import ForeignKey, Model, Q, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 from wagtail import hooks
-from wagtail.models import Page, Revision
+from wagtail.models import Comment, CommentReply, Page, PageLogEntry, Revision
 
-from governance.audit.field_changes import RelatedNames, display_value
-from governance.audit.record_history import name_user
+from governance.audit.field_changes import RelatedNames, display_value, name_user
 from governance.audit.timeline import entries
 from governance.core.ledger import registry as ledger_registry
 from governance.core.ledger.serializers import format_timestamp, serialize_unredacted, subject_of
@@ -38,7 +37,6 @@ from governance.models.hiding.kinds import KINDS
 from governance.models.hiding.matching import TextMatcher
 from governance.models.hiding.reader import unredacted
 from governance.models.hiding.related_rows import by_kind
-from governance.privacy import page_comments
 from governance.privacy.erasure import governed
 from governance.privacy.erasure.mentions import build_name_matchers, is_searchable
 from governance.privacy.erasure.occurrences import Occurrence
@@ -232,7 +230,7 @@ def _find_page_comments_by(
     accounts = set(Person.history.filter(id__in=persons).values_list("user_id", flat=True)) - {None}
     editions = Edition._base_manager.exclude(pk__in=_rows_for_body(Edition, body))
     other_pages = set(editions.values_list("page", flat=True))
-    for comment in page_comments.find_comments():
+    for comment in _find_comments():
         is_theirs = comment.author_id in accounts or any(matcher.is_in(comment.author) for matcher in matchers)
         is_in_period = period[0] <= timezone.localdate(comment.at) <= period[1]
         if is_theirs and is_in_period and comment.page_id not in other_pages:
@@ -263,3 +261,42 @@ def _rows(model: type[Model], numbers: Collection[int], references: References, 
         if isinstance(field, ForeignKey) and field.related_model in references:
             named |= Q(**{f"{field.name}__in": references[field.related_model]})
     return _rows_for_body(model, body).filter(named)
+
+
+@dataclass(frozen=True, slots=True)
+class PageComment:
+    """One version of a comment or reply."""
+
+    page_id: int
+    author_id: int | None
+    author: str
+    text: str
+    at: datetime
+
+
+def _find_comments() -> list[PageComment]:
+    """Return the current, earlier and deleted comments on every page, oldest first.
+
+    Wagtail also keeps a comment's text in the page's log and revisions, even after it is edited or deleted.
+    """
+    found: dict[tuple[int, int | None, str], PageComment] = {}
+    for comment in sorted(_iter_versions(), key=lambda comment: comment.at):
+        if comment.text != ERASED:
+            found.setdefault((comment.page_id, comment.author_id, comment.text), comment)
+    return list(found.values())
+
+
+def _iter_versions() -> Iterator[PageComment]:
+    log = PageLogEntry.objects.filter(action__startswith="wagtail.comments.", data__has_key="comment")
+    sources = (
+        (Comment.objects.all(), "page_id", "text", "created_at"),
+        (CommentReply.objects.all(), "comment__page_id", "text", "created_at"),
+        # Other entries quote the same text, but name whoever resolved or deleted it.
+        (log.filter(action__regex=r"\.(create|edit)"), "page_id", "data", "timestamp"),
+    )
+    for rows, page, content, at in sources:
+        columns = (page, "user_id", content, at, "user__first_name", "user__last_name", "user__email")
+        for page_id, user_id, value, moment, first_name, last_name, email in rows.values_list(*columns):
+            text = value if isinstance(value, str) else value.get("reply", value["comment"])["text"]
+            author = f"{first_name} {last_name} ({email})".strip() if email else "a deleted account"
+            yield PageComment(page_id, user_id, author, text, moment)

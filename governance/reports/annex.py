@@ -3,18 +3,25 @@
 from dataclasses import replace
 from datetime import date
 
-from governance.models import Access, AgendaItem, BoardReport, Body
+from django.utils import timezone
+
+from governance.models import Access, AgendaItem, BoardReport, Body, Person
 from governance.models.hiding.figures import read_figures_as
 from governance.models.hiding.reader import as_the_public, redacted
+from governance.plan.risks.permissions import can_board_read_risks, can_read_risks
+from governance.plan.risks.selectors import ScoredRisk, list_open_risks, list_round_risks
 from governance.plan.scorecard import Scorecard
-from governance.reports import risks, scorecard
+from governance.reports import scorecard
 from governance.reports.selectors import Scope, get_scope
 from governance.rules import exempt_information
 from governance.rules.types import Privacy
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
-from signpost.exports.outline import Outline, Paragraph, Part
+from signpost.exports.outline import Heading, Outline, Paragraph, Part, Table
+from signpost.exports.rich_text import ColouredText
 
+_HIGHEST = 5
+_RISK_COLUMNS = ("Risk", "Score", "Direction", "What is being done")
 TITLE = "Exempt annex"
 MARKING = "EXEMPT: NOT FOR PUBLICATION"
 # Of Schedule 12A. It covers the council's own financial and business affairs.
@@ -87,7 +94,7 @@ def _describe_ground(body: Body, on: date) -> str:
 
 def _build_content(report: BoardReport, scope: Scope) -> list[Part]:
     figures = _load_private_figures(report.body, scope)
-    return [*scorecard.build_section(figures, heading="Private figures"), *risks.build_section(report, scope)]
+    return [*scorecard.build_section(figures, heading="Private figures"), *_build_risk_section(report, scope)]
 
 
 def _load_private_figures(body: Body, scope: Scope) -> Scorecard:
@@ -100,3 +107,31 @@ def _load_private_figures(body: Body, scope: Scope) -> Scorecard:
     budgets = [line for line in whole.budgets if line.is_private]
     notes = [note for note in whole.budget_notes if note.is_private]
     return replace(whole, groups=groups, budgets=budgets, budget_notes=notes)
+
+
+def _build_risk_section(report: BoardReport, scope: Scope) -> list[Part]:
+    """Return nothing if any reader of the annex may not read the risks. A report on a round has that round's scores."""
+    if report.kind != BoardReport.Kind.HIGHLIGHT or not scope.versions:
+        return []
+    plan = scope.versions[-1]
+    risks = list_round_risks(scope.round) if scope.round else list_open_risks([plan])
+    if not (risks and can_board_read_risks(report.body, plan)):
+        return []
+    when = f"in {scope.round}" if scope.round else f"on {format_date(timezone.localdate())}"
+    caption = f"Scores {when}"
+    if len(risks) > _HIGHEST:
+        caption += f": the highest {_HIGHEST} of {len(risks)} open risks"
+    return [Heading("Highest risks"), Table(caption, _RISK_COLUMNS, tuple(map(_list_cells, risks[:_HIGHEST])))]
+
+
+def _list_cells(row: ScoredRisk) -> tuple[str, ...]:
+    score = ColouredText(row.rating, row.level.colour.name)
+    return (row.risk.description, score, row.direction, row.risk.mitigation)
+
+
+def are_risks_left_out(report: BoardReport, person: Person | None) -> bool:
+    """Return whether the person can read risks of the report's plan that its annex cannot include."""
+    plan = report.plan
+    if report.kind != BoardReport.Kind.HIGHLIGHT or plan is None or not can_read_risks(person, plan):
+        return False
+    return bool(list_open_risks([plan])) and not can_board_read_risks(report.body, plan)

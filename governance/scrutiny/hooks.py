@@ -3,7 +3,7 @@
 from django.urls import path
 
 from governance.scrutiny import public
-from governance.scrutiny.admin import actions, home_tasks
+from governance.scrutiny.admin import home_tasks, viewsets
 from governance.scrutiny.admin.viewsets import ScrutinyViewSet
 from governance.ui import site
 from governance.ui.home_tasks import OfficerTasks
@@ -11,7 +11,7 @@ from signpost import features
 
 features.add_viewsets(ScrutinyViewSet())
 site.governance_menu.add("Scrutiny", "scrutiny_admin:index", icon="help", order=40)
-site.add_buttons(actions.ACTIONS, order=110)
+site.add_buttons(viewsets.ACTIONS, order=110)
 features.add_tasks(OfficerTasks(home_tasks.get_tasks))
 
 site.public_urls.add(

@@ -20,7 +20,7 @@ from cms.bootstrap import static_files
 from cms.bootstrap.site import create_initial_data
 from cms.operations.backup import archive, databases, pending_work, restore_log, site_files
 from cms.operations.backup.exceptions import BackupError
-from governance.audit import integrity, last_check
+from governance.audit import integrity
 from search.backends.embedded.checks import get_sqlite_problem
 from signpost.durable_files import write_durably
 
@@ -59,7 +59,7 @@ def restore(path: Path, report: Report = lambda step: None) -> RestoreResult:
         report("search index")
         warnings += _rebuild_indexes(manifest)
         report("checking the ledger")
-        return RestoreResult(manifest, last_check.save(integrity.verify()).report, warnings, newer_archive)
+        return RestoreResult(manifest, integrity.save_last_check(integrity.verify()).report, warnings, newer_archive)
 
 
 def _validate_site() -> None:

@@ -21,7 +21,7 @@ from cms.operations import backup
 from cms.operations.jobs import heartbeats
 from cms.operations.jobs.queue import FAILED_RETENTION
 from cms.operations.jobs.schedule import Job, get_schedule
-from governance.audit import last_check
+from governance.audit import integrity
 from search.indexing.replicas import Replica, get_replicas
 from search.models import Note
 from signpost.background import mail_errors
@@ -179,7 +179,7 @@ def _describe_backup() -> Status:
 
 def _describe_ledger_check() -> Status:
     label = "Last ledger check"
-    check = last_check.load()
+    check = integrity.load_last_check()
     if check is None:
         return Status(label, "None", "The ledger has not been checked yet.")
     if not check.report.is_whole:

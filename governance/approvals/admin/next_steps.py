@@ -1,14 +1,21 @@
-"""Links and forms for a draft's workshop, and for putting a submission on an agenda."""
+"""Lead to a draft's workshop, and put a submission on an agenda."""
+
+from functools import partial
 
 from django.db.models import Q, QuerySet
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils import timezone
+from wagtail.admin import messages
 
 from governance.approvals.admin.forms import SelectMeetingForm
 from governance.approvals.workshops import actions as workshop_actions
+from governance.documents.admin.views import get_edition
+from governance.meetings.actions import agenda
 from governance.models import Edition, Meeting, Passage, Person, Submission, Workshop
 from governance.states import MeetingState
-from governance.ui.base import AvailableAction
+from governance.ui.base import AvailableAction, action_view, run_action
 
 
 def meetings_for(submission: Submission) -> QuerySet[Meeting]:
@@ -56,3 +63,22 @@ def add_to_existing_meeting(submission: Submission) -> AvailableAction | None:
     meetings = meetings_for(submission)
     url = reverse("governance_admin:edition-list", args=[submission.passage.edition_id])
     return AvailableAction("Add to agenda", [], url, SelectMeetingForm(meetings=meetings)) if meetings else None
+
+
+@action_view
+def put_on_agenda(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
+    """Add the edition's latest submission to a meeting's agenda. The action rejects one that is no longer waiting."""
+    edition = get_edition(pk)
+    submission = Submission.objects.filter(passage__edition=edition).order_by("pk").last()
+    if submission is None:
+        raise Http404
+    meeting_form = SelectMeetingForm(request.POST, meetings=meetings_for(submission))
+    if not meeting_form.is_valid():
+        messages.error(request, " ".join(str(error) for errors in meeting_form.errors.values() for error in errors))
+    elif item := run_action(
+        request,
+        "Added to the agenda.",
+        partial(agenda.list_item, submission=submission, by=by, **meeting_form.cleaned_data),
+    ):
+        return redirect("governance_admin:meeting", item.meeting_id)
+    return redirect("governance_admin:edition", edition.pk)

@@ -1,13 +1,18 @@
-"""The list, add and edit screens for approval routes and their stages."""
+"""List, show, add and edit approval routes and their stages."""
 
 from typing import Any
 
 from django.db.models import Prefetch, QuerySet
-from django.http import HttpRequest
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404
+from django.urls import reverse
 
 from governance.approvals.admin.forms import RouteStageForm
 from governance.bodies.actions import registers
 from governance.models import Person, Route, RouteStage
+from governance.states import Outcome
+from governance.ui.base import get_blocking_errors, get_current_person, read_only_view, render_admin
+from governance.ui.buttons import registry as action_registry
 from governance.ui.ledger_views import LedgerViewSet, apply_changes
 from governance.ui.record_urls import get_detail_url, get_record_url
 
@@ -65,3 +70,25 @@ class RouteStageViewSet(_RoutePartViewSet):
 
     def get_row_url(self, row: RouteStage, by: Person | None) -> str:
         return get_record_url(row)
+
+
+@read_only_view
+def show_route(request: HttpRequest, pk: int) -> HttpResponse:
+    """Show a route with its stages in order."""
+    route = get_object_or_404(Route, pk=pk)
+    by = get_current_person(request)
+    stages = []
+    for stage in route.stages.current():
+        outcomes = " or ".join(Outcome(outcome).label.lower() for outcome in stage.accepts)
+        actions = action_registry.get_available("route-stage", stage, by, names=("remove",))
+        stages.append((stage, outcomes, actions))
+    return render_admin(
+        request,
+        "governance/admin/approvals/route.html",
+        route.name,
+        ("Approval routes", reverse("routes_admin:index")),
+        route=route,
+        stages=stages,
+        taken_off=route.stages.exclude(taken_off_on=None).select_related("body").order_by("taken_off_on"),
+        can_edit=not get_blocking_errors(registers.validate_can_edit, row=route, by=by),
+    )

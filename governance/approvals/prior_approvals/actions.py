@@ -4,16 +4,20 @@ import re
 from itertools import count
 from typing import Any
 
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.text import slugify
 
 from governance.approvals.actions.historic import import_edition
-from governance.approvals.prior_approvals import emails, permissions, selectors, validators
+from governance.approvals.prior_approvals import permissions, selectors, validators
+from governance.approvals.prior_approvals.permissions import list_checkers
+from governance.approvals.prior_approvals.selectors import list_named_bodies
+from governance.core.emails import absolute_url, get_safe_name, notify, quote_name
 from governance.core.ledger import chain
-from governance.core.permissions import validate_document_lead
+from governance.core.permissions import holders, monitoring_officers, validate_document_lead
 from governance.documents.actions.editions import create_document, mark_discarded
 from governance.exceptions import raise_if_errors, validate_reason
-from governance.models import Document, Edition, KeptFile, Person, PlanYear, PriorApproval
+from governance.models import Document, Edition, KeptFile, Person, PlanYear, Post, PriorApproval
 from governance.plan.actions import years
 from governance.plan.validators import validate_fields
 from governance.signals import record_changed
@@ -97,7 +101,7 @@ def accept_document(*, approval: PriorApproval, by: Person, source: str = _SOURC
         approval.edition = approval.edition or _create_edition(approval, source, excerpt, by)
         _copy_details(approval, approval.edition, by)
         _save_check(approval, State.ACCEPTED, by)
-        emails.notify_published(approval)
+        notify_published(approval)
         return approval
 
 
@@ -158,7 +162,7 @@ def _send(approval: PriorApproval, details: dict[str, Any], by: Person) -> Prior
     raise_if_errors(validate_fields(approval) + validators.validate_file(approval.file))
     raise_if_errors(list(validators.validate_dates(approval, approval.document.kind).values()))
     _set_state(approval, State.SENT, by)
-    emails.notify_sent(approval)
+    notify_sent(approval)
     return approval
 
 
@@ -166,7 +170,7 @@ def _save_check(approval: PriorApproval, state: State, by: Person) -> PriorAppro
     approval.checked_by = by
     approval.checked_on = timezone.localdate()
     _set_state(approval, state, by)
-    emails.notify_checked(approval)
+    notify_checked(approval)
     return approval
 
 
@@ -249,3 +253,43 @@ def _validate_none_open(document: Document) -> list[str]:
         return []
     message = f"A version of “{document}” has already been sent for checking. Correct or withdraw that one."
     return [ErrorDetail(message, code="already_sent")]
+
+
+def notify_sent(approval: PriorApproval) -> None:
+    name = quote_name(approval, "a document")
+    message = f"A lead officer has added {name} as already in force. Check it, then accept or return it:"
+    notify(list_checkers(approval), f"Check {name} before it is published", f"{message}\n\n{_get_url(approval)}")
+
+
+def notify_checked(approval: PriorApproval) -> None:
+    name = quote_name(approval, "Your document")
+    if approval.is_accepted:
+        subject = f"{name} was accepted"
+        message = "The document that you sent for checking is now public:"
+    else:
+        subject = f"{name} was returned"
+        message = "Read the reason, then correct the document or withdraw it:"
+    notify([approval.sent_by], subject, f"{message}\n\n{_get_url(approval)}")
+
+
+def notify_published(approval: PriorApproval) -> None:
+    """Email the monitoring officer, and the chairs of the responsible board and of any body named as approving it."""
+    people = set(monitoring_officers())
+    for body in [approval.document.overseen_by, *list_named_bodies(approval)]:
+        people.update(holders(post=Post.CHAIR, body=body, on=timezone.localdate()))
+
+    name = quote_name(approval, "A document")
+    if approval.is_correction:
+        subject = f"{name}, which is published as already approved, was corrected"
+    else:
+        subject = f"{name} was published as already approved"
+    paragraphs = [f"{subject}. Two officers checked it. No board has considered it in Signpost."]
+    if get_safe_name(approval, column="approved_by"):
+        paragraphs.append(f"Its public page says that it was {approval.description}.")
+    paragraphs.append("If it was not approved, ask the lead officer to withdraw it. See the file and details:")
+    paragraphs.append(_get_url(approval))
+    notify(people, subject, "\n\n".join(paragraphs))
+
+
+def _get_url(approval: PriorApproval) -> str:
+    return absolute_url(reverse("governance_admin:prior-approval", args=[approval.pk]))

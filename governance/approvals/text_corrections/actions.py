@@ -1,8 +1,13 @@
 """Send, accept, return and withdraw a correction to an approved text."""
 
+from collections.abc import Iterable
+from difflib import SequenceMatcher
+
+from django.urls import reverse
 from django.utils import timezone
 
-from governance.approvals.text_corrections import emails, permissions, preview
+from governance.approvals.text_corrections import permissions
+from governance.core.emails import absolute_url, notify, quote_name
 from governance.core.ledger import chain, corrections
 from governance.core.permissions import validate_document_lead
 from governance.documents import approval_status, draft_diff, priorities, publishing
@@ -36,7 +41,7 @@ def send_correction(*, edition: Edition, reason: str, by: Person) -> TextCorrect
         edition = Edition.objects.get(pk=edition.pk)
         raise_if_errors(validate_send(edition=edition, by=by) + corrections.validate_reason(reason))
         current = _get_current(edition)
-        draft = preview.preview_correction(current)
+        draft = preview_correction(current)
         if draft is None:
             raise ActionError([_NOT_EDITED])
         if earlier := text_corrections.find_open(edition):
@@ -51,7 +56,7 @@ def send_correction(*, edition: Edition, reason: str, by: Person) -> TextCorrect
             raise ActionError([_NO_CHECKER])
         correction = TextCorrection(pin=pin, reason=reason.strip())
         chain.save_with_entry(correction, action="textcorrection.sent", by=by, why=correction.reason)
-        emails.notify_sent(correction, checkers)
+        notify_sent(correction, checkers)
         return correction
 
 
@@ -132,7 +137,7 @@ def _save_check(correction: TextCorrection, state: State, *, action: str, by: Pe
     correction.checked_by = by
     correction.checked_on = timezone.localdate()
     chain.save_with_entry(correction, action=action, by=by)
-    emails.notify_checked(correction)
+    notify_checked(correction)
 
 
 def withdraw_correction(*, correction: TextCorrection, by: Person) -> TextCorrection:
@@ -163,3 +168,62 @@ def discard_edits(*, edition: Edition, by: Person) -> None:
         restore_judgements(pin=current, by=by)
         if revision := current.revision:
             revision.as_object().save_revision(user=by.user, log_action=True, previous_revision=revision, clean=False)
+
+
+def notify_sent(correction: TextCorrection, checkers: Iterable[Person]) -> None:
+    name = quote_name(correction.pin.edition, "an approved document")
+    message = (
+        f"A lead officer has corrected {name}. Read what changed. Accept it if the meaning is unchanged, or return it:"
+    )
+    notify(checkers, f"Check a correction to {name}", f"{message}\n\n{_get_url(correction)}")
+
+
+def notify_checked(correction: TextCorrection) -> None:
+    name = quote_name(correction.pin.edition, "an approved document")
+    if correction.state == TextCorrection.State.ACCEPTED:
+        subject = f"Your correction to {name} was accepted"
+        message = "The document now has the corrected text. You do not need to do anything else."
+    else:
+        subject = f"Your correction to {name} was returned"
+        message = "The document has not changed. Read the reason, then send the correction again or withdraw it:"
+    if sender := correction.pin.pinned_by:
+        notify([sender], subject, f"{message}\n\n{_get_url(correction)}")
+
+
+def _get_url(correction: TextCorrection) -> str:
+    return absolute_url(reverse("governance_admin:correction", args=[correction.pk]))
+
+
+def preview_correction(current: Pin) -> Pin | None:
+    """Return the draft as an unsaved snapshot with the figures of `current`, or None if it has not been edited."""
+    draft = draft_diff.preview_snapshot(current.edition)
+    if draft is None or draft_diff.is_same_text(current, draft):
+        return None
+    if current.revision:
+        unedited = str(current.revision.as_object().as_submitted(current).readable_html())
+        draft.html = _restore_figures(approved=current.html, unedited=unedited, edited=draft.html)
+    if draft_diff.is_same_text(current, draft):
+        return None
+    return draft
+
+
+def _restore_figures(*, approved: str, unedited: str, edited: str) -> str:
+    """Undo the changes that come only from rendering live blocks today, so that a correction refreshes no figure.
+
+    Lines that the officer edited, and links to replaced files, stay as they are in the draft.
+    """
+    approved_lines = approved.split("\n")
+    unedited_lines = unedited.split("\n")
+    lines = edited.split("\n")
+    untouched = SequenceMatcher(a=unedited_lines, b=lines, autojunk=False).get_matching_blocks()
+    refreshed = SequenceMatcher(a=unedited_lines, b=approved_lines, autojunk=False).get_opcodes()
+    for tag, start, end, approved_start, approved_end in reversed(refreshed):
+        original = approved_lines[approved_start:approved_end]
+        if tag == "equal" or any('href="#file-' in line for line in original):
+            continue
+        for block in untouched:
+            if block.a <= start and end <= block.a + block.size:
+                offset = block.b - block.a
+                lines[start + offset : end + offset] = original
+                break
+    return "\n".join(lines)

@@ -8,7 +8,7 @@ from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 
-from governance.approvals.text_corrections import actions, permissions, preview
+from governance.approvals.text_corrections import actions, permissions
 from governance.core.files import snapshot_html
 from governance.core.redaction.permissions import can_read_draft
 from governance.documents import corrections, draft_diff, text_diff
@@ -68,7 +68,7 @@ class CorrectView(GovernanceActionView):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         current = actions.find_correctable_text(self.object)
-        draft = preview.preview_correction(current) if current else None
+        draft = actions.preview_correction(current) if current else None
         earlier = corrections.find_open(self.object)
         return super().get_context_data(
             edition=self.object,

@@ -10,7 +10,7 @@ from datetime import date
 from django.utils import timezone
 
 from governance.coproduction import actions as coproduction_actions
-from governance.coproduction import participation
+from governance.coproduction import selectors
 from governance.coproduction.actions.answers import renumber_priorities
 from governance.core import permissions
 from governance.core.ledger import chain
@@ -84,7 +84,7 @@ def complete_workshop(
         workshop.source = source or workshop.source
         chain.save_with_entry(workshop, action=action, by=by)
         if groups is None:
-            groups = participation.get_groups(workshop)
+            groups = selectors.get_event_groups(workshop)
         coproduction_actions.record_groups(event=workshop, groups=groups, by=by)
         return workshop
 

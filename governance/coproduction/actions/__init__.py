@@ -6,7 +6,7 @@ from typing import Any
 
 from django.utils import timezone
 
-from governance.coproduction import participation, quoting, selectors
+from governance.coproduction import quoting, selectors
 from governance.core import permissions
 from governance.core.ledger import chain
 from governance.core.ledger.actors import Actor
@@ -96,7 +96,7 @@ def save_engagement(
         return chain.save_with_entry(row, action="engagement.updated" if engagement else "engagement.logged", by=by)
 
 
-def record_groups(*, event: participation.Event, groups: Collection[StakeholderGroup], by: Person) -> None:
+def record_groups(*, event: selectors.Event, groups: Collection[StakeholderGroup], by: Person) -> None:
     """Give a workshop, consultation or circulation one engagement for each of `groups`, and remove its others."""
     with chain.write_transaction():
         raise_if_errors(validate_document_lead(event.edition.document, by))
@@ -106,18 +106,18 @@ def record_groups(*, event: participation.Event, groups: Collection[StakeholderG
             elif isinstance(event, Workshop) and row.held_on != event.held_on:
                 row.held_on = event.held_on
                 chain.save_with_entry(row, action="engagement.updated", by=by)
-        added = set(groups) - set(participation.get_groups(event))
+        added = set(groups) - set(selectors.get_event_groups(event))
         for group in sorted(added, key=lambda group: group.pk):
             _link_engagement(event, group, by)
 
 
-def _link_engagement(event: participation.Event, group: StakeholderGroup, by: Person) -> None:
+def _link_engagement(event: selectors.Event, group: StakeholderGroup, by: Person) -> None:
     """Log that the group took part. If the lead officer has already logged the same thing, use that engagement."""
     details = {
         "edition": event.edition,
         "group": group,
-        "method": participation.get_method(event),
-        "held_on": participation.get_date(event),
+        "method": selectors.get_event_method(event),
+        "held_on": selectors.get_event_date(event),
     }
     logged = Engagement.objects.filter(is_removed=False, workshop=None, consultation=None, **details).first()
     row = logged or Engagement(**details)

@@ -9,16 +9,31 @@ from difflib import get_close_matches
 
 from django.utils import timezone
 
-from governance.coproduction import actions, quoting, replacement
+from governance.coproduction import actions, quoting
 from governance.coproduction.comments import Comment, Source, list_comments
 from governance.core.ledger import chain
 from governance.core.ledger.actors import Actor, System
+from governance.core.ledger.serializers import subject_of
 from governance.core.permissions import validate_document_lead
 from governance.core.redaction.private_answers import SUMMARY_WITHDRAWN
 from governance.exceptions import raise_if_errors
-from governance.models import ConsultationComment, Edition, Engagement, FeedbackTheme, Person, PlanAction, Workshop
+from governance.models import (
+    ConsultationComment,
+    Edition,
+    Engagement,
+    FeedbackTheme,
+    LedgerEntry,
+    Person,
+    PlanAction,
+    Workshop,
+)
 from signpost.errors import ErrorDetail
 
+ALREADY_ANSWERED = ErrorDetail(
+    "An answer has already been saved, and is shown under its comment. Save again to replace it with yours. "
+    "The audit trail keeps both.",
+    code="already_answered",
+)
 Status = ConsultationComment.Status
 THEME_REMOVED = ErrorDetail("This answer has been removed.", code="theme_removed")
 # Stored in place of a private summary whose comment was withdrawn.
@@ -52,7 +67,7 @@ def answer_comments(
     with chain.write_transaction():
         raise_if_errors(validate_document_lead(edition.document, by))
         comments = _select(edition, keys) if keys or theme is None else []
-        raise_if_errors(replacement.validate_replacement(comments=comments, theme=theme, replaces=replaces))
+        raise_if_errors(validate_replacement(comments=comments, theme=theme, replaces=replaces))
         theme = theme or _find_answer_to_correct(comments)
         _drop_other_answers(comments, theme, by)
         row = _get_theme(edition, theme)
@@ -194,15 +209,15 @@ def _select(edition: Edition, keys: Collection[str]) -> list[Comment]:
 
 def _find_answer_to_correct(comments: list[Comment]) -> FeedbackTheme | None:
     """Return an answer that only these comments have. A shared one must stay as it is, for the others."""
-    own = [answer for answer in replacement.list_answers(comments) if not replacement.is_shared(answer, comments)]
+    own = [answer for answer in _list_answers(comments) if not is_shared(answer, comments)]
     return own[0] if own else None
 
 
 def _drop_other_answers(comments: list[Comment], kept: FeedbackTheme | None, by: Person) -> None:
-    for answer in replacement.list_answers(comments):
+    for answer in _list_answers(comments):
         if answer == kept:
             continue
-        if not replacement.is_shared(answer, comments):
+        if not is_shared(answer, comments):
             actions.remove_theme(theme=answer, reason="Replaced by another answer.", by=by)
             continue
         for comment in comments:
@@ -273,3 +288,34 @@ def _match_numbers(before: Sequence[str], after: Sequence[str]) -> dict[int, int
 
 def _renumber(old: Iterable[int], numbers: dict[int, int]) -> list[int]:
     return sorted({numbers[number] for number in old if number in numbers})
+
+
+def _list_answers(comments: list[Comment]) -> list[FeedbackTheme]:
+    return list(dict.fromkeys(answer for comment in comments for answer in comment.answers))
+
+
+def get_answers_version(comments: list[Comment]) -> str:
+    """Return a token that changes when any of the comments' answers does."""
+    return ",".join(f"{answer.pk}:{_get_last_response(answer).seq}" for answer in _list_answers(comments))
+
+
+def validate_replacement(*, comments: list[Comment], theme: FeedbackTheme | None, replaces: str) -> list[str]:
+    """Check that giving the comments `theme`, or a new answer, takes away no answer unseen.
+
+    `replaces` is the version of the answers that the officer saw.
+    """
+    replaced = [answer for answer in _list_answers(comments) if answer != theme]
+    if not replaced or replaces == get_answers_version(comments):
+        return []
+    return [ALREADY_ANSWERED]
+
+
+def is_shared(answer: FeedbackTheme, comments: list[Comment]) -> bool:
+    """Return whether it also answers something other than these comments."""
+    records = {comment.record for comment in comments}
+    priorities = {comment.priority for comment in comments}
+    return bool({*answer.comments.all(), *answer.engagements} - records or set(answer.priorities) - priorities)
+
+
+def _get_last_response(answer: FeedbackTheme) -> LedgerEntry:
+    return LedgerEntry.objects.filter(subject=subject_of(answer), action="feedbacktheme.responded").latest("seq")

@@ -7,7 +7,7 @@ from django import forms
 from django.db.models import Q
 from django.utils import timezone
 
-from governance.coproduction import actions, participation, selectors
+from governance.coproduction import actions, selectors
 from governance.coproduction.sections import split_sections
 from governance.core.redaction.permissions import private_pages
 from governance.documents.draft_diff import preview_snapshot
@@ -26,9 +26,9 @@ def say_when_public(edition: Edition) -> str:
     return "The public can read this once the website names this draft. Do not name anyone."
 
 
-def ask_who_took_part(form: forms.BaseForm, event: participation.Event) -> None:
+def ask_who_took_part(form: forms.BaseForm, event: selectors.Event) -> None:
     """Add the `groups` field. A group that is no longer in use stays on offer if it took part."""
-    selected = [group.pk for group in participation.get_groups(event)]
+    selected = [group.pk for group in selectors.get_event_groups(event)]
     form.initial["groups"] = selected
     form.fields["groups"] = forms.ModelMultipleChoiceField(
         StakeholderGroup.objects.filter(Q(is_active=True) | Q(pk__in=selected)),

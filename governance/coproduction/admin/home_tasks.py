@@ -8,7 +8,7 @@ from django.db.models import Q
 from django.template.defaultfilters import pluralize
 from django.urls import reverse
 
-from governance.coproduction import promises
+from governance.coproduction import selectors
 from governance.coproduction.comments import count_open_comments
 from governance.coproduction.consultations.actions.consultations import DRAFT_STATES
 from governance.models import Body, ConsultationComment, Edition
@@ -42,8 +42,8 @@ def comment_tasks(bodies: list[Body], on: date) -> Iterator[Task]:
 
 def missed_promise_tasks(bodies: list[Body], on: date) -> Iterator[Task]:
     """Find the answers that still say "We will" after their own date or, if they have none, their plan action's."""
-    themes = promises.find_possibly_due(on).filter(edition__document__overseen_by__in=bodies)
-    for promise in promises.list_past_due(themes, on):
+    themes = selectors.find_possibly_due_promises(on).filter(edition__document__overseen_by__in=bodies)
+    for promise in selectors.list_overdue_promises(themes, on):
         theme = promise.theme
         yield Task(
             promise.due_on,

@@ -9,9 +9,8 @@ from django.utils import timezone
 
 from governance.coproduction import selectors as coproduction_selectors
 from governance.coproduction.admin.readable import list_readable_comments
-from governance.coproduction.comments import Comment
+from governance.coproduction.comments import Comment, name_speakers
 from governance.coproduction.consultations.admin.circulations import get_circulations
-from governance.coproduction.tally import name_speakers
 from governance.core.permissions import validate_document_lead
 from governance.documents.drafting import comments
 from governance.models import Edition, FeedbackTheme

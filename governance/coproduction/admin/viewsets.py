@@ -10,8 +10,9 @@ from wagtail.admin.viewsets.base import ViewSet
 
 from governance.coproduction import actions
 from governance.coproduction.actions import answers
-from governance.coproduction.admin import answer_forms, answer_views, forms
-from governance.coproduction.admin.answer_views import get_tab_url
+from governance.coproduction.admin import answers as answer_views
+from governance.coproduction.admin import forms
+from governance.coproduction.admin.answers import get_tab_url
 from governance.coproduction.admin.readable import get_editions
 from governance.coproduction.comments import count_open_comments
 from governance.coproduction.consultations.actions.consultations import DRAFT_STATES
@@ -157,7 +158,7 @@ class ThemeView(GovernanceActionView):
 
 
 class EditAnswerView(ThemeView):
-    form_class = answer_forms.EditAnswerForm
+    form_class = answer_views.EditAnswerForm
     template_name = "governance/admin/coproduction/answer.html"
     page_title = "Edit answer"
     button = "Save answer"
@@ -168,7 +169,7 @@ class EditAnswerView(ThemeView):
 
 
 class PublishAnswerView(ThemeView):
-    form_class = answer_forms.PublishForm
+    form_class = answer_views.PublishForm
     action = staticmethod(answers.publish_answer)
     page_title = "Publish a summary"
     button = "Publish summary"

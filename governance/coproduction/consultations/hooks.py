@@ -6,7 +6,7 @@ from wagtail.log_actions import LogActionRegistry
 
 from governance.coproduction.consultations.actions.comments import RELEASE_LOG_ACTION
 from governance.coproduction.consultations.admin import circulations, viewsets
-from governance.coproduction.consultations.admin.held_comments import is_moderator
+from governance.coproduction.consultations.admin.viewsets import is_moderator
 from governance.coproduction.consultations.public import circulations as review_views
 from governance.coproduction.consultations.public import views as public_views
 from governance.ui import site

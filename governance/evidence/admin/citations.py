@@ -1,5 +1,6 @@
-"""The screen that moves a lead officer's citations to the JSNA and self-evaluation in force."""
+"""The task and the screen that move a lead officer's citations to the JSNA and self-evaluation in force."""
 
+from collections.abc import Iterator
 from typing import Any
 
 from django import forms
@@ -10,6 +11,7 @@ from django.utils import timezone
 from governance.documents.drafting.permissions import get_led_bodies
 from governance.evidence import actions, replacements
 from governance.ui.action_view import GovernanceActionView
+from governance.ui.home_tasks import Officer, Task
 from signpost.screens.action_view import Crumb
 
 
@@ -46,4 +48,20 @@ class MoveView(GovernanceActionView):
             unmatched=[move for move in found if move.new is None],
             has_approved=any(move.new and move.is_in_approved_plan for move in found),
             **kwargs,
+        )
+
+
+def get_tasks(officer: Officer) -> Iterator[Task]:
+    if not officer.led or not replacements.get_outdated_citations(officer.led).exists():
+        return
+    found = replacements.list_replacements(officer.led, officer.on)
+    editions = [move.edition for move in found if move.new and not move.is_in_approved_plan]
+    if editions:
+        yield Task(
+            officer.on,
+            "Move citations to the new evidence",
+            "Move citations",
+            editions[0],
+            reverse("evidence_admin:move"),
+            context="; ".join(edition.title for edition in dict.fromkeys(editions)),
         )

@@ -2,30 +2,141 @@
 
 from typing import Any
 
+from django import forms
 from django.db.models import Count, Q, QuerySet
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404
 from django.urls import URLPattern, path, reverse
+from django.utils import timezone
 
 from governance.evidence import actions, selectors
-from governance.evidence.admin import citations, forms, judgements
+from governance.evidence.admin import citations, judgements
 from governance.models import (
     Document,
     Edition,
     Finding,
+    Indicator,
     InspectionCriterion,
+    Judgement,
     NationalDocument,
     Person,
     Priority,
 )
-from governance.models.hiding.reader import redacted_rows_filter
+from governance.models.hiding.reader import redacted_rows_filter, redaction_notice
+from governance.states import EditionState
 from governance.ui.base import form_view, get_blocking_errors, render_admin
+from governance.ui.base_forms import ActionModelForm, BaseActionForm
+from governance.ui.fields import raise_errors, set_queryset, textarea
 from governance.ui.ledger_views import LedgerViewSet, ViewSetActionView
+from governance.ui.repeats import RepeatCheckForm, find_similar
 from signpost.screens.action_view import Crumb
+
+ENDED = (EditionState.SUPERSEDED, EditionState.LAPSED, EditionState.WITHDRAWN, EditionState.REJECTED)
+
+
+class FindingForm(RepeatCheckForm, ActionModelForm):
+    indicators = forms.ModelMultipleChoiceField(
+        Indicator.objects.all(), required=False, widget=forms.CheckboxSelectMultiple, label="Indicators that show this"
+    )
+
+    class Meta(ActionModelForm.Meta):
+        model = Finding
+        fields = ["title", "detail"]
+        widgets = {"title": textarea(2)}
+        help_texts = {"title": "One sentence."}
+
+    def configure(self, about: Finding) -> None:
+        if about.pk:
+            links = about.indicator_links.filter(is_removed=False)
+            self.initial["indicators"] = sorted(links.values_list("indicator", flat=True))
+
+    def find_repeat(self, values: dict[str, Any]) -> Any:
+        if self.about.pk:
+            return None
+        return find_similar(self.about.edition.findings.filter(is_removed=False), "title", values["title"])
+
+
+class CriterionForm(ActionModelForm):
+    number = forms.IntegerField(min_value=1, max_value=999)
+
+    class Meta(ActionModelForm.Meta):
+        model = InspectionCriterion
+        fields = ["number", "title"]
+        widgets = {"title": textarea(2)}
+        help_texts = {
+            "title": "Self-evaluations that have been submitted keep the old wording. If the meaning changes, add a new criterion."
+        }
+
+    def clean_number(self) -> int:
+        number: int = self.cleaned_data["number"]
+        criterion = self.about if self.about.pk else None
+        raise_errors(actions.validate_criterion_number(number=number, criterion=criterion), code="duplicate")
+        return number
+
+
+class NationalDocumentForm(ActionModelForm):
+    published_year = forms.IntegerField(min_value=1900, label="Year published")
+    superseded_by = forms.ModelChoiceField(
+        NationalDocument.objects.none(), required=False, empty_label="Not superseded"
+    )
+
+    class Meta(ActionModelForm.Meta):
+        model = NationalDocument
+        fields = ["title", "publisher", "published_year", "source_url", "superseded_by"]
+
+    def configure(self, about: NationalDocument) -> None:
+        set_queryset(self, "superseded_by", NationalDocument.objects.filter(is_removed=False).exclude(pk=about.pk or 0))
+
+    def clean_published_year(self) -> int:
+        year: int = self.cleaned_data["published_year"]
+        if year > timezone.localdate().year:
+            raise forms.ValidationError("The year cannot be in the future.", code="future")
+        return year
+
+
+class RemoveForm(BaseActionForm):
+    def configure(self, about: Any) -> None:
+        effect = (
+            "Judgements already made against it will still be shown."
+            if isinstance(about, InspectionCriterion)
+            else "It will also be removed from any priority that cites it."
+        )
+        self.intro = f"You are removing “{about}”. {effect} The audit trail keeps a copy."
+
+
+class EvidenceField(forms.ModelMultipleChoiceField):
+    widget = forms.CheckboxSelectMultiple
+
+    def label_from_instance(self, item: Any) -> str:
+        if isinstance(item, NationalDocument):
+            return f"{item} ({item.published_year}{', superseded' if item.superseded_by_id else ''})"
+        state = "" if item.edition.state == EditionState.IN_FORCE else f", {item.edition.get_state_display().lower()}"
+        return redaction_notice(f"edition:{item.edition_id}") or f"{item} ({item.edition}{state})"
+
+
+class CitationsForm(BaseActionForm):
+    intro = "Evidence from a draft appears on the public page once it is approved and in force."
+
+    finding = EvidenceField(Finding.objects.none(), required=False, label="JSNA findings")
+    judgement = EvidenceField(Judgement.objects.none(), required=False, label="Self-evaluation judgements")
+    national_document = EvidenceField(NationalDocument.objects.none(), required=False, label="National documents")
+
+    def configure(self, about: Priority) -> None:
+        citations = list(about.citations.filter(is_removed=False).values(*self.fields))
+        self.initial = {name: [citation[name] for citation in citations if citation[name]] for name in self.fields}
+        current = Q(edition__in=Edition.objects.exclude(state__in=ENDED).exclude(redacted_rows_filter("edition")))
+        for name, model in (("finding", Finding), ("judgement", Judgement)):
+            # Superseded evidence is offered only while it is cited, so that saving does not drop it unseen.
+            choices = model.objects.filter(current | Q(pk__in=self.initial[name]), is_removed=False)
+            set_queryset(self, name, choices.select_related())
+        set_queryset(self, "national_document", NationalDocument.objects.filter(is_removed=False))
+
+    def clean(self) -> dict[str, Any]:
+        return {"evidence": [item for chosen in self.cleaned_data.values() for item in chosen]}
 
 
 class CitationsView(ViewSetActionView):
-    form_class = forms.CitationsForm
+    form_class = CitationsForm
     action = staticmethod(actions.set_citations)
     button = "Save"
     success_message = "Evidence saved."
@@ -35,7 +146,7 @@ class CitationsView(ViewSetActionView):
 
 
 class RemoveView(ViewSetActionView):
-    form_class = forms.RemoveForm
+    form_class = RemoveForm
     action = staticmethod(actions.remove)
     subject = "item"
     button = "Remove"
@@ -142,7 +253,7 @@ class CriterionViewSet(EvidenceItemViewSet):
     add_path = "criteria/new/"
     edit_path = "criteria/<int:pk>/"
     remove_path = "remove/criterion/<int:pk>/"
-    form_class = forms.CriterionForm
+    form_class = CriterionForm
     list_display = list_export = ["title", "number"]
     search_fields = ["title"]
 
@@ -158,7 +269,7 @@ class NationalDocumentViewSet(EvidenceItemViewSet):
     add_path = "national-documents/new/"
     edit_path = "national-documents/<int:pk>/"
     remove_path = "remove/national-document/<int:pk>/"
-    form_class = forms.NationalDocumentForm
+    form_class = NationalDocumentForm
     list_display = list_export = ["title", "publisher", "published_year", "superseded_by"]
     search_fields = ["title", "publisher"]
 
@@ -180,7 +291,7 @@ class FindingViewSet(EvidenceItemViewSet):
     add_path = "editions/<int:parent_pk>/findings/new/"
     edit_path = "editions/<int:parent_pk>/findings/<int:pk>/"
     remove_path = "remove/finding/<int:pk>/"
-    form_class = forms.FindingForm
+    form_class = FindingForm
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Any]:
         return super().get_queryset(request).filter(edition__in=_get_editions())

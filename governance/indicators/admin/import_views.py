@@ -17,7 +17,7 @@ from django.utils import timezone
 from governance.exceptions import raise_if_errors
 from governance.indicators import actions, areas, defaults
 from governance.indicators.admin.forms import ImportForm, ReleaseForm, ReplaceForm, UploadForm
-from governance.indicators.imports import dfe, release, table, units
+from governance.indicators.imports import dfe, release, table
 from governance.indicators.imports.actions import (
     FIGURES_CHANGED,
     Figure,
@@ -100,7 +100,7 @@ class ReadingsImportView(IndicatorImportView):
 
     def run(self, file: IO[bytes], options: Any, *, dry_run: bool) -> ImportResult:
         extract = dfe.read_extract(file, column=options.cleaned_data["column"], filters=options.get_filters())
-        doubt = units.describe_unit_doubt(extract, self.indicator)
+        doubt = dfe.describe_unit_doubt(extract, self.indicator)
         if doubt and not options.confirm_unit(self.indicator):
             raise UnreadableInputError(f"{doubt} Confirm or change the unit below.", code="unclear_unit")
         with self.lock_figures(dry_run=dry_run):

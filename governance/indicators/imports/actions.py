@@ -14,7 +14,7 @@ from governance.core.ledger.actors import Actor
 from governance.exceptions import ActionError, raise_if_errors
 from governance.indicators import actions, forecasts
 from governance.indicators.areas import get_council, list_codes
-from governance.indicators.imports import cells, scale
+from governance.indicators.imports import cells
 from governance.indicators.imports.dfe import MAX_ERRORS
 from governance.indicators.imports.table import FigureRow
 from governance.indicators.periods import Period
@@ -158,7 +158,7 @@ class _Checker:
         for indicator in [figure.indicator, *self._list_linked(figure.indicator)]:
             # The stored figures come first, because a whole file can be in thousands.
             others = self.stored[indicator.pk] or self.uploaded[indicator.pk]
-            if doubt := scale.describe_doubt(figure.new, others.values()):
+            if doubt := cells.describe_scale_doubt(figure.new, others.values()):
                 return doubt
         return ""
 

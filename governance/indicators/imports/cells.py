@@ -2,17 +2,20 @@
 
 import re
 from calendar import monthrange
+from collections.abc import Iterable
 from contextlib import suppress
 from datetime import date
 from decimal import Decimal
 
 from governance.indicators import values
 from governance.indicators.periods import MONTHS, PART_YEARS, TERMS, Period, list_periods, parse_period
-from governance.indicators.values import Unit
+from governance.indicators.values import Unit, format_value
 from governance.models import Reading
 from signpost.tables.dates import parse_uk_date
 from signpost.tables.headings import normalise_heading
 
+# About 100 times, allowing for a real rise or fall as well.
+_DOUBTFUL_RATIO = 50
 YEAR = re.compile(r"(?<!\d)(?P<first>\d{4}|\d\d(?= ?[/–-] ?\d\d))(?: ?(?:[/–-]|to) ?(?P<second>\d{4}|\d\d))?(?!\d)")
 YEAR_TYPES = {
     "academic years": ("academic year", "school year", "ay"),
@@ -139,3 +142,23 @@ def read_kind(text: str) -> str:
     if key not in KINDS:
         raise ValueError(f"“{text[:40]}” is not a type. Write Actual, Forecast or Figure so far, or leave it empty.")
     return KINDS[key]
+
+
+def describe_scale_doubt(reading: Reading, others: Iterable[Reading]) -> str:
+    """Compare a reading with the nearest in time of `others`. Return "" if their sizes are alike."""
+    comparable = [other for other in others if other.value and other is not reading]
+    if not reading.value or not comparable:
+        return ""
+    nearest = min(comparable, key=lambda other: abs(other.period_start - reading.period_start))
+    assert nearest.value is not None
+    smaller, larger = sorted([abs(reading.value), abs(nearest.value)])
+    ratio = larger / smaller
+    if ratio < _DOUBTFUL_RATIO:
+        return ""
+    unit = reading.indicator.unit
+    direction = "larger" if abs(reading.value) == larger else "smaller"
+    return (
+        f"Check the scale. {format_value(reading.value, unit)} is {ratio:,.0f} times {direction} than "
+        f"{format_value(nearest.value, unit)} ({nearest.indicator}, {nearest.period}). "
+        "If the file is in thousands or millions, write its figures in full and upload it again."
+    )

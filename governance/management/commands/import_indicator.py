@@ -11,7 +11,7 @@ from tqdm import tqdm
 from governance.core.ledger import actors
 from governance.exceptions import ActionError
 from governance.indicators import actions
-from governance.indicators.imports import dfe, units
+from governance.indicators.imports import dfe
 from governance.management.arguments import iso_date
 from governance.models import Indicator
 from signpost.cli.importing import ImportCommand
@@ -95,18 +95,18 @@ class Command(ImportCommand):
         indicator = Indicator.objects.filter(slug=slug).first()
         if indicator is None:
             title = title or slug.replace("-", " ").replace("_", " ").capitalize()
-            unit = unit or units.guess_unit(extract)
+            unit = unit or dfe.guess_unit(extract)
             if not unit:
-                unit = units.choose_safe_unit(extract)
+                unit = dfe.choose_safe_unit(extract)
                 read_as = "counts, and 1 to 4 are suppressed" if unit == Indicator.Unit.COUNT else "plain numbers"
                 self.stderr.write(
                     f"The unit of “{extract.column}” is unclear, so its figures are read as {read_as}. "
                     "If that is wrong, change the unit in the admin, or give --unit when you create an indicator."
                 )
             return Indicator(slug=slug, title=title, unit=unit, source=actions.DFE)
-        if unit != indicator.unit and (doubt := units.describe_unit_doubt(extract, indicator)):
+        if unit != indicator.unit and (doubt := dfe.describe_unit_doubt(extract, indicator)):
             advice = f"{doubt} Change the unit in the admin, or give --unit {indicator.unit} if it is right."
-            is_clear_mismatch = bool(units.guess_unit(extract))
+            is_clear_mismatch = bool(dfe.guess_unit(extract))
             could_publish_small_counts = indicator.unit != Indicator.Unit.COUNT
             if is_clear_mismatch or could_publish_small_counts:
                 raise UnreadableInputError(advice, code="unclear_unit")

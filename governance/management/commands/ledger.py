@@ -12,7 +12,7 @@ from django.template.defaultfilters import pluralize
 from tqdm import tqdm
 
 from governance import verify
-from governance.audit import integrity, last_check
+from governance.audit import integrity
 from governance.core.ledger import chain, checkpoints, signing_keys, triggers
 from signpost.background.mail import DirectEmailBackend
 from signpost.inputs import bounded_readers, limits
@@ -61,7 +61,7 @@ class Command(BaseCommand):
             sys.exit(code)
 
     def verify(self, *, quiet: bool, **options: Any) -> int:
-        report = last_check.save(integrity.verify(progress=PROGRESS_BAR)).report
+        report = integrity.save_last_check(integrity.verify(progress=PROGRESS_BAR)).report
         if quiet and report.is_whole:
             return 0
         for sentence in (*report.erased, *report.problems, *report.differences):

@@ -8,7 +8,7 @@ from datetime import date, datetime, time, timedelta
 from django.db.models import Max
 from django.utils import timezone
 
-from governance.coproduction.tally import take_tally
+from governance.coproduction.comments import take_tally
 from governance.core import permissions
 from governance.core.ledger import chain, corrections
 from governance.core.ledger.actors import Actor

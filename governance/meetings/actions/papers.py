@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from django.db.models import Exists, Max, OuterRef, Q
 from django.utils import timezone
 
-from governance.coproduction.tally import take_tally
+from governance.coproduction.comments import take_tally
 from governance.core.ledger import chain
 from governance.core.permissions import validate_clerk
 from governance.core.redaction import actions as redaction_actions

@@ -3,19 +3,8 @@
 from django.urls import include, path
 from wagtail import hooks
 
-from governance.overview.editions.admin import (
-    actions,
-    editor_list,
-    history,
-    home_tasks,
-    progress,
-    saved_drafts,
-    start,
-    submit,
-    views,
-)
+from governance.overview.editions.admin import actions, editor_list, history, home_tasks, progress, start, submit, views
 from governance.overview.editions.public import history as public_history
-from governance.overview.editions.public import versions
 from governance.overview.editions.public import views as public_views
 from governance.ui import site
 from governance.ui.home_tasks import OfficerTasks
@@ -40,9 +29,9 @@ site.admin_urls.add(
     path("editions/<int:pk>/more/", views.edition, {"tab": "more"}, name="edition-more"),
     path("editions/<int:pk>/submit/", submit.SubmitView.as_view(), name="edition-submit"),
     path("editions/<int:pk>/compare/", history.compare, name="edition-compare"),
-    path("editions/<int:pk>/drafts/", saved_drafts.index, name="edition-drafts"),
-    path("editions/<int:pk>/drafts/<int:number>/", saved_drafts.detail, name="edition-draft"),
-    path("editions/<int:pk>/drafts.csv", saved_drafts.export, name="edition-drafts-csv"),
+    path("editions/<int:pk>/drafts/", history.list_saved_drafts, name="edition-drafts"),
+    path("editions/<int:pk>/drafts/<int:number>/", history.show_saved_draft, name="edition-draft"),
+    path("editions/<int:pk>/drafts.csv", history.export_saved_drafts, name="edition-drafts-csv"),
     path("editions/<int:pk>/timeline/", history.full_timeline, name="edition-timeline"),
 )
 
@@ -73,5 +62,5 @@ site.public_urls.add(
         name="edition-file",
     ),
     path("strategies/<slug:document>/<slug:edition>/approved/", public_views.approved_text, name="edition-approved"),
-    path("strategies/<slug:document>/<slug:edition>/compare/", versions.compare, name="edition-compare"),
+    path("strategies/<slug:document>/<slug:edition>/compare/", public_history.compare, name="edition-compare"),
 )

@@ -1,22 +1,25 @@
 """Hand over through the ordinary actions, so that each step keeps its own permission check and ledger entry."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from datetime import date, timedelta
 
+from django.urls import reverse
 from django.utils import timezone
 
+from governance.bodies import access
 from governance.bodies.actions import appointments, memberships
 from governance.core import permissions
+from governance.core.emails import absolute_url
 from governance.core.ledger import chain
 from governance.exceptions import ActionError, raise_if_errors
 from governance.indicators.actions import save_indicator
 from governance.meetings.actions import action_items
 from governance.models import Appointment, Indicator, MeetingAction, Membership, Person, PlanAction, Post, Risk, Seat
-from governance.overview.handover import emails
-from governance.overview.handover.selectors import Responsibility, list_responsibilities
+from governance.overview.handover.selectors import Responsibility, describe_held, list_responsibilities
 from governance.plan.actions import progress
 from governance.plan.risks.actions import edit_risk
 from signpost.errors import ErrorDetail
+from signpost.mail import send_notification
 
 Held = Appointment | Membership
 
@@ -45,7 +48,7 @@ def hand_over(*, leaver: Person, successor: Person, keys: Collection[str], start
             except ActionError as error:
                 pairs = zip(error.reasons, error.codes, strict=True)
                 raise_if_errors([ErrorDetail(f"{responsibility.label}: {text}", code=code) for text, code in pairs])
-        emails.notify_successor(successor, leaver=leaver, held=held, work=work, by=by)
+        _notify_successor(successor, leaver=leaver, held=held, work=work, by=by)
         return held
 
 
@@ -151,3 +154,28 @@ def _add_successor(held: Held, successor: Person, starts_on: date, ends_on: date
 def _find_equal_seat(seat: Membership, person: Person, on: date) -> Membership | None:
     seats = Membership.objects.on(on).filter(person=person, body=seat.body)
     return seats.filter(voting=seat.voting, substitute=seat.substitute).first()
+
+
+def _notify_successor(
+    successor: Person,
+    *,
+    leaver: Person,
+    held: Sequence[Appointment | Membership],
+    work: Sequence[Responsibility],
+    by: Person,
+) -> None:
+    """Send one email. Actions are counted instead of quoted, because they may be exempt or unpublished."""
+    if successor == by or not successor.contact_email:
+        return
+    lines = [f"- {describe_held(row)}" for row in held]
+    lines += [f"- {responsibility.label}: {len(responsibility.rows)}" for responsibility in work]
+    paragraphs = [f"{by} has recorded that you are taking these over from {leaver}:", "\n".join(lines)]
+    for problem in access.list_problems(held):
+        if problem.code == "role_missing":
+            paragraphs.append(f"An administrator must still give you the {problem.role} role.")
+        else:
+            paragraphs.append(f"An administrator must still give you an active account with the {problem.role} role.")
+    if successor.user and successor.user.has_perm("wagtailadmin.access_admin"):
+        paragraphs.append(f"Your tasks will appear on your home page:\n{absolute_url(reverse('wagtailadmin_home'))}")
+    paragraphs.append(f"If this is a mistake, tell {by}.\n")
+    send_notification(successor.contact_email, f"You are taking over from {leaver}", "\n\n".join(paragraphs))

@@ -1,9 +1,10 @@
-"""The steps of an approved edition: corrections, coming into force and review."""
+"""The steps of an approved edition: corrections, coming into force, and its review or the next plan."""
 
 from collections.abc import Iterator
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 
+from django.urls import reverse
 from django.utils import timezone
 
 from governance.approvals.text_corrections.permissions import list_checkers
@@ -19,10 +20,15 @@ from governance.overview.next_steps.edition_step import (
     link,
 )
 from governance.overview.next_steps.jobs import Job
+from governance.plan import selectors
+from governance.plan.admin.navigation import detail_url, get_next_plan_label
 from governance.states import CORRECTABLE
 from governance.ui.record_urls import get_detail_url
-from signpost.dates import format_date
+from signpost.dates import format_date, months_after
 from signpost.home.tasks import Group
+
+# A term, which gives both boards time to approve the next plan.
+_MONTHS_AHEAD = 4
 
 
 def iter_correction_steps(facts: SharedFacts, today: date) -> Iterator[EditionStep]:
@@ -134,3 +140,28 @@ def get_review_step(facts: SharedFacts, today: date) -> EditionStep:
         )
     detail = f"This document is in force. Its review is due by {format_date(edition.review_due_on)}."
     return EditionStep(job=Job.NOTHING, detail=detail)
+
+
+def find_plan_step(edition: Edition, today: date) -> EditionStep | None:
+    if not hasattr(edition, "plan_year"):
+        return None
+    year = edition.plan_year
+    has_ended = year.ends_on < today
+    detail = f"This plan {'ended' if has_ended else 'ends'} on {format_date(year.ends_on)}."
+    if today < months_after(year.ends_on + timedelta(days=1), -_MONTHS_AHEAD):
+        if year.is_annual and not (edition.review_due_on or edition.under_review_since):
+            return EditionStep(job=Job.NOTHING, detail=detail)
+        return None
+    if following := selectors.find_next_plan(year):
+        links = [link("View the next plan", detail_url(following))]
+        return EditionStep(job=Job.NOTHING, detail=f"{detail} The next one has been started.", links=links)
+    if has_ended and not year.is_annual:  # it may have been a one-off
+        detail += " The lead officer can start the next one from the plan’s page."
+        return EditionStep(job=Job.NOTHING, detail=detail, links=[link("View the plan", detail_url(year))])
+    return replace(
+        build_lead_step(edition, today, Job.START_NEXT_PLAN),
+        due_on=year.ends_on,
+        url=reverse("plan_admin:next", args=[year.pk]),
+        about=get_next_plan_label(year),
+        detail=f"{detail} The next one starts from its priorities and unfinished actions.",
+    )

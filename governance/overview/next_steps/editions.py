@@ -7,7 +7,7 @@ from datetime import date
 from governance.core import permissions
 from governance.models.hiding.reader import unredacted
 from governance.overview.editions.admin.facts import SharedFacts
-from governance.overview.next_steps import approved, boards, decisions, drafts, plans
+from governance.overview.next_steps import approved, boards, decisions, drafts
 from governance.overview.next_steps import call_in as call_in_steps
 from governance.overview.next_steps.edition_step import EditionStep
 from governance.overview.next_steps.jobs import Job
@@ -32,7 +32,7 @@ def iter_steps(facts: SharedFacts, today: date, *, officer: Officer | None = Non
     if edition.state == EditionState.ADOPTED:
         yield approved.get_start_step(edition, today)
     elif edition.state == EditionState.IN_FORCE:
-        yield plans.find_step(edition, today) or approved.get_review_step(facts, today)
+        yield approved.find_plan_step(edition, today) or approved.get_review_step(facts, today)
         if facts.offers_renaming:
             yield approved.get_rename_step(edition, today)
     elif facts.open_submission:

@@ -12,7 +12,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.text import capfirst
 
-from governance.coproduction import promises
+from governance.coproduction import selectors
 from governance.core.ledger.serializers import subject_of
 from governance.core.redaction.permissions import redactor_for, rights_of
 from governance.decisions import selectors as decision_selectors
@@ -138,7 +138,7 @@ def _find_meeting_actions(today: date) -> Iterator[LateItem]:
 
 
 def _find_promises(today: date) -> Iterator[LateItem]:
-    for promise in promises.list_past_due(promises.find_possibly_due(today), today):
+    for promise in selectors.list_overdue_promises(selectors.find_possibly_due_promises(today), today):
         theme = promise.theme
         board = theme.edition.document.overseen_by
         if promise.is_late:

@@ -9,7 +9,7 @@ from django.db.models import prefetch_related_objects
 
 from governance.models import Person, PlanAction, PlanYear
 from governance.plan import selectors
-from governance.plan.actions import owners
+from governance.plan.actions.progress import assign_owners
 from governance.plan.admin.navigation import crumbs_to
 from governance.ui.action_view import GovernanceActionView
 from governance.ui.fields import selectable_people
@@ -82,7 +82,7 @@ def _group_by_post(year: PlanYear) -> dict[str, list[PlanAction]]:
 class AssignOwnersView(GovernanceActionView):
     model = PlanYear
     form_class = AssignOwnersForm
-    action = staticmethod(owners.assign_owners)
+    action = staticmethod(assign_owners)
     template_name = "governance/admin/plan/assign_owners.html"
     page_title = "Assign owners"
     button = "Save owners"

@@ -17,10 +17,7 @@ from governance.plan import lateness, listings, measures, selectors, target_chec
 from governance.plan.actions import progress as progress_actions
 from governance.plan.actions import revisions, years
 from governance.plan.admin.navigation import crumbs_to, get_next_plan_label
-from governance.plan.admin.table.export import export_rows
-from governance.plan.admin.table.filters import FilterForm, sort_rows
-from governance.plan.admin.table.presenters import present_table
-from governance.plan.admin.table.rows import load_rows
+from governance.plan.admin.table import FilterForm, export_rows, load_rows, present_table, sort_rows
 from governance.plan.exports import plan_workbook
 from governance.plan.permissions import (
     validate_plan_amender,

@@ -15,7 +15,7 @@ from governance.plan.admin import amendments, forms, items, owner_views, plan_fo
 from governance.plan.admin.assign_owners import AssignOwnersView
 from governance.plan.admin.base import PlanView
 from governance.plan.admin.navigation import detail_url
-from governance.plan.admin.next_plan.views import NextPlanView
+from governance.plan.admin.next_plan import NextPlanView
 from governance.plan.admin.strategy import StrategyView
 from governance.plan.permissions import validate_plan_editor, validate_plan_lead
 from governance.ui.base import get_blocking_errors, get_current_person

@@ -1,12 +1,19 @@
-"""Find the key in which a tracker says what its colours mean."""
+"""Find the key in which a tracker says what its colours mean, and tell apart the shades of one colour."""
 
+import colorsys
 import re
-from collections.abc import Iterator
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator
 
 from governance.plan.imports.cells import SHADE_WORDS, Status, read_colour, read_shade, read_status
-from governance.plan.imports.shades import name_shades
 from signpost.tables.sheets import ShadedCell, Sheet
 
+# Fills that are closer than this look alike. Hue is in degrees, and brightness is out of 255.
+_HUE_STEP = 10
+_BRIGHTNESS_STEP = 30
+# The names for one, two or three groups of fills.
+_AMBER_NAMES = (("amber",), ("orange", "yellow"), ("orange", "amber", "yellow"))
+_BRIGHTNESS_NAMES = (("",), ("dark", "light"), ("dark", "mid", "light"))
 KEY_WORD = re.compile(r"(?:(?:b?rag|colour|status) )?(?:key|legend)(?: to \w+)? ?(?::|$)", re.IGNORECASE)
 KEY_SHEET = re.compile(r"\b(?:key$|key to|legend|definitions)", re.IGNORECASE)
 # Dropdown lists that stand side by side would read as a key.
@@ -138,3 +145,45 @@ def _first_clause(text: str) -> str:
 def _is_progress(text: str) -> bool:
     clause = _first_clause(text)
     return not read_colour(clause) and bool(read_status(clause) or OTHER_PROGRESS.fullmatch(clause))
+
+
+def name_shades(cells: Iterable[ShadedCell]) -> dict[bytes, str]:
+    """Name each fill by comparing it with the others. A colour with one shade keeps its plain name."""
+    by_colour = defaultdict(list)
+    for cell in cells:
+        if cell.colour:
+            by_colour[cell.colour].append(cell.rgb)
+    if ambers := by_colour.pop("amber", None):
+        by_colour.update(_group(ambers, _hue, _HUE_STEP, _AMBER_NAMES))
+    names = {}
+    for colour, fills in by_colour.items():
+        for prefix, alike in _group(fills, _brightness, _BRIGHTNESS_STEP, _BRIGHTNESS_NAMES).items():
+            names.update(dict.fromkeys(alike, f"{prefix} {colour}".strip()))
+    return names
+
+
+def is_same_shade(one: ShadedCell, other: ShadedCell) -> bool:
+    names = name_shades([one, other])
+    return names.get(one.rgb) == names.get(other.rgb)
+
+
+def _group(
+    fills: list[bytes], measure: Callable[[bytes], float], step: int, names: tuple[tuple[str, ...], ...]
+) -> dict[str, list[bytes]]:
+    """Group the fills that look alike, more loosely if there would be too many groups to name."""
+    groups: list[list[bytes]] = []
+    for fill in sorted(set(fills), key=measure):
+        if not groups or measure(fill) - measure(groups[-1][0]) >= step:
+            groups.append([])
+        groups[-1].append(fill)
+    if len(groups) > len(names):
+        return _group(fills, measure, step + 1, names)
+    return dict(zip(names[len(groups) - 1], groups, strict=True))
+
+
+def _hue(rgb: bytes) -> float:
+    return colorsys.rgb_to_hsv(*rgb)[0] * 360
+
+
+def _brightness(rgb: bytes) -> float:
+    return colorsys.rgb_to_yiq(*rgb)[0]

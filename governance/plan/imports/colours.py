@@ -8,10 +8,9 @@ from django.template.defaultfilters import pluralize
 
 from governance.models.delivery import action_statuses
 from governance.plan.imports.cells import quote, read_colour, read_shade, read_status
-from governance.plan.imports.colour_key import USUAL_MEANINGS, interpret
+from governance.plan.imports.colour_key import USUAL_MEANINGS, interpret, name_shades
 from governance.plan.imports.layout import TrackerRow
 from governance.plan.imports.preview import ImportedAction, Preview, Question
-from governance.plan.imports.shades import name_shades
 from signpost.tables.sheets import ShadedCell
 
 MAX_NAMED = 10

@@ -5,8 +5,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from governance.plan.imports.cells import PLACEHOLDER, quote
-from governance.plan.imports.colour_key import is_key_row
-from governance.plan.imports.shades import is_same_shade
+from governance.plan.imports.colour_key import is_key_row, is_same_shade
 from signpost.tables.cells import FIGURE, FOOTNOTE, TOTAL, UNIT
 from signpost.tables.sheets import ShadedCell, Sheet, SheetRow
 

@@ -1,14 +1,15 @@
 """Read each row of a tracker, and match it to the action that it updates."""
 
+import re
 from collections import Counter, defaultdict
 from collections.abc import Mapping
 from itertools import combinations
 
-from governance.models import PlanAction, PlanYear
+from governance.models import Person, PlanAction, PlanYear, Priority
 from governance.models.delivery.due_dates import Due, format_due
-from governance.plan import selectors
+from governance.plan import selectors, validators
 from governance.plan.imports import cells
-from governance.plan.imports.cells import match_key, quote, read_timescale, suggest_timescale
+from governance.plan.imports.cells import clean_text, match_key, quote, read_timescale, suggest_timescale
 from governance.plan.imports.colour_key import read_key
 from governance.plan.imports.colours import apply_colours
 from governance.plan.imports.columns import (
@@ -19,15 +20,47 @@ from governance.plan.imports.columns import (
     guess_sheets,
     validate_columns,
 )
-from governance.plan.imports.layout import TrackerRow, find_actions
-from governance.plan.imports.leads import LeadReader
+from governance.plan.imports.layout import NUMBER_WORDS, PRIORITY_WORD, SPELT_NUMBER, TrackerRow, find_actions
 from governance.plan.imports.preview import ImportedAction, Preview
-from governance.plan.imports.priorities import PriorityMatcher
 from signpost.errors import ErrorDetail, error_codes
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.tables.dates import MONTH_FIRST_WARNING, date_parser
 from signpost.tables.sheets import Sheet
+
+# A number is part of the title in "0 - 25 pathway" and "20 week timescales".
+_REST_OF_RANGE = r" ?(?:[-–]|to) ?\d\d? "
+_UNIT = r"[ -](?:week|year|month|day|plus)s?\b"
+_NUMBERED = re.compile(
+    rf"(?:{PRIORITY_WORD} ?)?0?(?P<number>[1-9]\d{{0,3}})(?:\.0+)?"
+    rf"(?!{_REST_OF_RANGE}|{_UNIT}|\.\d)(?:$|[\s.:)–—-]+(?P<title>.*))",
+    re.IGNORECASE,
+)
+_LEADING_NUMBER = re.compile(r"[a-z]{0,3} ?([1-9]\d?)\.\d", re.IGNORECASE)
+SEPARATOR = re.compile(r"[,;:/()<>\n]| [-–—] ")
+# Text is taken for a post only if it has no other words. A list of names could never be complete.
+_POST_WORDS = frozenset(
+    """
+    a and for in of on s the to with
+    acting assistant associate chief corporate deputy designated executive interim joint operational principal senior
+    strategic adviser advisor analyst chair commissioner consultant coordinator co ordinator director head headteacher
+    lead leader manager nurse officer paediatrician partner practitioner psychologist teacher therapist worker
+    authority board cabinet college council department forum group hub member network office panel partnership
+    programme project provider service team trust unit workstream governor staff
+    ap asc camhs cyp dass dco dcs dmo dsco ehc ehcp ep hr icb la nhs pcf pfa semh sen senco send sendco sendiass slt
+    access admission adult adulthood advice advisory all alternative area assessment attendance autism break business
+    capital care career carer casework child children clinical commissioning communication community data development
+    digital disabilities disability disabled early education educational employment engagement families family finance
+    health help housing improvement inclusion information insight integrated intelligence language learning local
+    medical mental need neurodevelopmental nursing occupational offer outreach parent participation people performance
+    place planning policy post preparation preparing primary production provision psychology public quality assurance
+    review safeguarding school secondary sensory short skill social special specialist speech statutory strategy
+    sufficiency support therapies therapy training transformation transition transport travel virtual visiting
+    wellbeing workforce year young youth
+    """.split()  # noqa: SIM905 (easier to read than a list)
+)
+# An initial and a surname, such as "S Head", can be made of those words.
+INITIAL = re.compile(r"[A-Z]\b")
 
 
 def read_actions(
@@ -254,3 +287,122 @@ class _RowReader:
         action.status = cells.read_status(text)
         if not action.status:
             self.preview.skipped.append(f"{action.row.place}: only its status, {quote(text)}, which is not clear")
+
+
+class LeadReader:
+    def __init__(self) -> None:
+        self.people: dict[str, set[Person]] = defaultdict(set)
+        for person in Person.objects.select_related("user"):
+            for text in filter(None, (person.name, person.email, person.user.email if person.user else "")):
+                self.people[_key(text)].add(person)
+
+    def read(self, text: str) -> tuple[Person | None, str, bool]:
+        """Return the one known person in the text, its posts, and whether any of it was not recognised."""
+        parts = (
+            [text] if _key(text) in self.people else [part.strip() for part in SEPARATOR.split(text) if part.strip()]
+        )
+        people = {person for part in parts for person in self.people.get(_key(part), ())}
+        owner = people.pop() if len(people) == 1 else None
+        posts = [part for part in parts if _is_post(part) and _key(part) not in self.people]
+        if posts == parts:
+            return None, ", ".join(filter(None, text.splitlines())), False
+        is_unsure = any(part not in posts and not (owner and _key(part) in self.people) for part in parts)
+        # Beside a name, one word could be the surname: "Young, Sam".
+        return owner, ", ".join(post for post in posts if " " in post or not post.istitle()), is_unsure
+
+
+def _key(text: str) -> str:
+    return text.casefold() if "@" in text else match_key(text)
+
+
+def _is_post(text: str) -> bool:
+    words = re.findall(r"[^\W\d_]+", text.casefold())
+    return (
+        bool(words) and not INITIAL.match(text) and all({word, word.removesuffix("s")} & _POST_WORDS for word in words)
+    )
+
+
+class PriorityMatcher:
+    def __init__(self, year: PlanYear, actions: list[PlanAction], preview: Preview) -> None:
+        self.year = year
+        self.actions = actions
+        self.preview = preview
+        self.priorities = list(selectors.priorities(year)) if year.pk else []
+
+    def match(self, rows: list[TrackerRow]) -> dict[str, Priority]:
+        """Return the priority for each row's `place`, leaving out those that have an error."""
+        groups = defaultdict(list)
+        for row in rows:
+            groups[_split(row.priority) if row.priority else (_number_in_reference(row), "")].append(row)
+        named = {match_key(title) for _, title in groups}
+        matched: dict[str, Priority] = {}
+        # The fullest names go first, so that "2" and "Workforce" both find "2. Workforce".
+        for number, title in sorted(groups, key=lambda name: (not name[1], not name[0])):
+            group = groups[number, title]
+            try:
+                priority = self._find_or_add(number, clean_text(title), group, named)
+            except ValueError as error:
+                self.preview.errors.append(ErrorDetail(f"{group[0].place}, Priority: {error}", code="invalid_cell"))
+                continue
+            matched |= {row.place: priority for row in group}
+            if strays := [row for row in group if _number_in_reference(row) not in {0, priority.number}]:
+                references = ", ".join(row.cells["own_reference"] for row in strays)
+                self.preview.warnings.append(f"Check that these belong under priority {priority.number}: {references}.")
+        return matched
+
+    def _find_or_add(self, number: int, title: str, rows: list[TrackerRow], named: set[str]) -> Priority:
+        by_number = {priority.number: priority for priority in self.priorities}
+        if not title and number in by_number:
+            return by_number[number]
+        title = title or self.preview.ask(
+            f"Title of priority {number}" if number else "Priority for the actions that have none",
+            "The file does not give one.",
+        )
+        if not any(map(str.isalpha, title)):
+            raise ValueError(f"{quote(title)} is not a priority’s number or title." if title else "Enter its title.")
+        priority = next(
+            (priority for priority in self.priorities if match_key(priority.title) == match_key(title)), None
+        )
+        if priority and number in {0, priority.number}:
+            return priority
+        if not priority and (priority := self._find_renamed(number, rows, named)):
+            self.preview.warnings.append(f"“{priority}” is renamed “{title}”.")
+            priority.title = title
+        elif other := priority or by_number.get(number):
+            raise ValueError(f"{quote(rows[0].priority)} does not match “{other}”. Correct the file or the plan.")
+        else:
+            number = number or _number_in_reference(rows[0])
+            if not number or number in by_number:
+                number = max(by_number, default=0) + 1
+            priority = Priority(year=self.year, number=number, title=title)
+            self.priorities.append(priority)
+        if errors := validators.validate_fields(priority):
+            raise ValueError(errors[0])
+        self.preview.priorities.append(priority)
+        return priority
+
+    def _find_renamed(self, number: int, rows: list[TrackerRow], named: set[str]) -> Priority | None:
+        """Return a priority that the file does not name, if it already has most of these actions."""
+        titles = {match_key(row.cells["title"]) for row in rows}
+        for priority in self.priorities:
+            shared = titles & {match_key(action.title) for action in self.actions if action.priority_id == priority.pk}
+            if (
+                number in {0, priority.number}
+                and match_key(priority.title) not in named
+                and len(shared) * 2 >= len(titles)
+            ):
+                return priority
+        return None
+
+
+def _split(text: str) -> tuple[int, str]:
+    """Return a priority's number, or 0, and its title."""
+    text = SPELT_NUMBER.sub(lambda match: str(NUMBER_WORDS.index(match[1].casefold()) + 1), " ".join(text.split()))
+    if numbered := _NUMBERED.fullmatch(text):
+        return int(numbered["number"]), numbered["title"] or ""
+    return 0, re.sub(rf"^{PRIORITY_WORD}(?: [a-z])? ?[:.–—-] ", "", text, flags=re.IGNORECASE)
+
+
+def _number_in_reference(row: TrackerRow) -> int:
+    match = _LEADING_NUMBER.match(row.cells.get("own_reference", ""))
+    return int(match[1]) if match else 0

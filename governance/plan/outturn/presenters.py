@@ -100,7 +100,7 @@ def _explain(progress: ActionProgress, outcome: str, carried_to: PlanAction | No
     if progress.is_withdrawn:
         withdrawal = progress.amendments[-1]
         return f"It was withdrawn on {format_date(withdrawal.dated)}. {withdrawal.reason}"
-    if progress.is_completed_earlier:  # only an outturn published by release 6 lists it
+    if progress.is_completed_earlier:  # a new outturn leaves it out, but a published one is hashed
         return "It had already been completed under the previous plan."
     if progress.action.priority.year_id != year.pk:
         return "It was left out when the plan was revised."

@@ -1,11 +1,11 @@
-"""Admin views for subject access searches, retention rules, disposal batches and erasure receipts."""
+"""The screens for subject access, retention, disposal and receipts, and the registers of erasures and legal holds."""
 
 import json
 from dataclasses import asdict, astuple, fields, replace
 from http import HTTPStatus
 from typing import Any
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
@@ -26,6 +26,7 @@ from governance.ui.base import (
     run_action,
 )
 from governance.ui.record_urls import get_record_url
+from governance.ui.registers import RegisterViewSet
 from signpost.exports import csv_export
 from signpost.exports.responses import attachment_response
 
@@ -161,3 +162,49 @@ def _render_disposal(
         holds=[(hold, get_record_url(hold)) for hold in LegalHold.objects.filter(lifted_at=None)],
         blocking_errors=get_blocking_errors(permissions.validate_officer, by=by),
     )
+
+
+class ErasureRegisterViewSet(RegisterViewSet):
+    model = ErasureRequest
+    name = "erasures_register"
+    url_prefix = "governance/registers/erasures"
+    menu_label = "Erasure requests"
+    intro = "Requests to erase data permanently, with receipts."
+    export_headings = {
+        "subject": "Record",
+        "part": "Field",
+        "basis": "Basis",
+        "state": "Status",
+        "asked_by": "Requested by",
+        "asked_at": "Date requested",
+        "answered_by": "Decided by",
+        "answered_at": "Date decided",
+    }
+    list_filter = ["basis", "state"]
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[ErasureRequest]:
+        return ErasureRequest.objects.select_related("asked_by", "answered_by")
+
+    def get_row_url(self, row: ErasureRequest, by: Person | None) -> str:
+        if row.state == ErasureRequest.State.DONE:
+            return reverse("governance_admin:erasure-receipt", args=[row.pk])
+        return super().get_row_url(row, by)
+
+
+class HoldRegisterViewSet(RegisterViewSet):
+    model = LegalHold
+    name = "holds_register"
+    url_prefix = "governance/registers/holds"
+    menu_label = "Legal holds"
+    intro = "Records that must not be disposed of or erased."
+    export_headings = {
+        "subject": "Record",
+        "reason": "Reason",
+        "until": "Review date",
+        "placed_by": "Placed by",
+        "placed_at": "Date placed",
+        "lifted_at": "Date lifted",
+    }
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[LegalHold]:
+        return LegalHold.objects.select_related("placed_by")

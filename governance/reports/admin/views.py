@@ -17,17 +17,7 @@ from governance.core.redaction.permissions import can_open_files
 from governance.exceptions import ActionError
 from governance.meetings.admin.context import parts
 from governance.models import BoardReport, Person
-from governance.reports import (
-    actions,
-    annex,
-    briefing_note,
-    formats,
-    highlight,
-    inspection_pack,
-    pack_index,
-    risks,
-    selectors,
-)
+from governance.reports import actions, annex, briefing_note, formats, highlight, inspection_pack, pack_index, selectors
 from governance.reports.admin.forms import AsAtForm, AttachForm
 from governance.ui import base
 from governance.ui.base import get_current_person
@@ -66,7 +56,7 @@ def detail(request: HttpRequest, by: Person | None, pk: int | None = None) -> Ht
         date_form=AsAtForm(initial={"as_at": as_at}),
         has_later_amendments=report and selectors.has_later_amendments(report),
         has_annex=has_annex,
-        are_risks_left_out=report and risks.are_left_out(report, get_current_person(request)),
+        are_risks_left_out=report and annex.are_risks_left_out(report, get_current_person(request)),
         form=form,
         downloads=_list_downloads("download", pk),
         can_edit=not base.get_blocking_errors(permissions.validate_partnership_officer, by=by),

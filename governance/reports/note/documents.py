@@ -1,21 +1,36 @@
-"""Paragraphs on the needs assessment, the self-evaluation and the document that the note is about."""
+"""Paragraphs on the needs assessment, the self-evaluation and the note's document: who was involved, and its stage."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 
 from django.contrib.humanize.templatetags.humanize import apnumber
+from django.template.defaultfilters import pluralize
+from django.utils import timezone
 
 from governance.approvals.exports import get_summary
+from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import approval_status
 from governance.documents import selectors as document_selectors
 from governance.documents.routes import workshop_as_at
 from governance.documents.selectors import DocumentOverview
-from governance.models import BoardReport, Consultation, Document, Edition, Pin, Workshop
+from governance.models import (
+    AgendaItem,
+    BoardReport,
+    Consultation,
+    Document,
+    Edition,
+    Passage,
+    Pin,
+    StakeholderGroup,
+    Submission,
+    Workshop,
+)
 from governance.reports import sections, selectors
-from governance.reports.note import involvement, stage
 from governance.reports.note.paragraphs import GeneratedParagraph
-from governance.states import EditionState
+from governance.rules import approval_routes
+from governance.states import HAS_MET, TO_COME, EditionState, Outcome, SubmissionState
+from signpost.dates import format_date
 from signpost.exports.outline import Sources
 
 Kind = Document.Kind
@@ -136,8 +151,8 @@ def _find_draft_summary(drafts: Sequence[Edition], as_at: date) -> str:
 def _draft(draft: Edition, workshop: Workshop | None, noun: str, as_at: date) -> Iterator[GeneratedParagraph]:
     titled = f"“{draft.title}”" if draft.title.startswith("Draft ") else f"draft “{draft.title}”"
     name = titled if draft.title_stated else f"new {noun}"
-    yield from involvement.describe(draft, workshop, name, as_at)
-    text = stage.describe(draft, workshop, name, as_at)
+    yield from _describe_involvement(draft, workshop, name, as_at)
+    text = _describe_stage(draft, workshop, name, as_at)
     # A draft has no public page until it has been submitted.
     links = {name: sections.url_of(draft.document)} if draft.passages.exists() else {}
     yield GeneratedParagraph(f"review-approval-{draft.pk}", "Where the draft is", text, links)
@@ -149,3 +164,134 @@ def _review_cycle(document: Document) -> str:
     years, months = divmod(document.review_months, 12)
     number, unit = (document.review_months, "month") if months else (years, "year")
     return f"It is reviewed every {unit if number == 1 else f'{apnumber(number)} {unit}s'}."
+
+
+def _describe_involvement(
+    draft: Edition, workshop: Workshop | None, name: str, as_at: date
+) -> Iterator[GeneratedParagraph]:
+    if workshop:
+        text = _describe_workshop(workshop, name, as_at)
+        yield GeneratedParagraph(f"review-workshop-{draft.pk}", "Workshop and its priorities", text)
+    if workshop and _was_held(workshop, as_at) and workshop.organisation_list:
+        lead = f"{pluralize(workshop.organisation_list, 'This organisation,These organisations')} took part:"
+        text = sections.bulleted(lead, workshop.organisation_list)
+        yield GeneratedParagraph(f"review-attendance-{draft.pk}", "Organisations at the workshop", text)
+    if text := _describe_engagement(draft, workshop, as_at):
+        yield GeneratedParagraph(f"review-engagement-{draft.pk}", "Engagement", text)
+
+
+def _was_held(workshop: Workshop, as_at: date) -> bool:
+    return workshop.is_completed and workshop.held_on <= as_at
+
+
+def _describe_workshop(workshop: Workshop, name: str, as_at: date) -> str:
+    subject = f"A partnership workshop to identify shared priorities for the {name}"
+    day = format_date(workshop.held_on)
+    if not _was_held(workshop, as_at):
+        tense = "will be held on" if workshop.held_on >= as_at else "was planned for"
+        return f"{subject} {tense} {day}."
+    held = f"{subject} was held on {day}."
+    if not workshop.priority_list:
+        return held
+    agreed = pluralize(workshop.priority_list, "this priority,these priorities")
+    return sections.bulleted(f"{held} It agreed {agreed}:", workshop.priority_list)
+
+
+def _describe_engagement(draft: Edition, workshop: Workshop | None, as_at: date) -> str:
+    record = coproduction_selectors.get_record(draft, as_at=as_at)
+    if any(engagement.workshop_id is None for engagement in record.engagements):
+        total = record.activity_count
+        held = f"The partnership has held {apnumber(total)} engagement activit{pluralize(total, 'y,ies')}"
+        if record.number_reached:
+            held += f", with {pluralize(total, 'an,a combined')} attendance of {record.total_display}"
+        return f"{held}. {pluralize(total, 'It,They')} involved {_list_groups(record.groups)}."
+    groups = list(StakeholderGroup.objects.filter(is_active=True))
+    if workshop and groups and not draft.passages.filter(started_at__date__lte=as_at).exists():
+        return f"After the workshop, the partnership will seek the views of {_list_groups(groups)}."
+    return ""
+
+
+def _list_groups(groups: Iterable[StakeholderGroup]) -> str:
+    """List the groups within a sentence. A name with a later capital, such as “NHS staff”, is left as it is."""
+    names = [group.name.lower() if group.name[1:].islower() else group.name for group in groups]
+    return f"{pluralize(names, 'this group,these groups')}: {'; '.join(names)}"
+
+
+def _describe_stage(draft: Edition, workshop: Workshop | None, name: str, as_at: date) -> str:
+    passages = list(draft.passages.filter(started_at__date__lte=as_at).order_by("number"))
+    decided = sections.approvals(draft, as_at)
+    if not passages:
+        return sections.approvals(draft, as_at, f"The {name}") or _describe_drafting(workshop, name, as_at)
+    latest = passages[-1]
+    submitted = f"The {name} was submitted for approval on {format_date(_started_on(passages[0]))}"
+    if workshop and workshop.draft_due_on and workshop.draft_due_on < _started_on(passages[0]):
+        submitted += f", having been due by {_format_deadline(workshop.draft_due_on)}"
+    events = [f"{submitted}.", decided]
+    if len(passages) > 1:
+        decisions = selectors.decisions_on(draft, as_at)
+        again = f"It was submitted again on {format_date(_started_on(latest))}."
+        if any(decision.submission and decision.submission.passage_id == latest.pk for decision in decisions):
+            events = [f"{submitted}.", again, sections.approvals(draft, as_at, passage=latest)]
+        else:
+            events.append(again)
+    return sections.sentences(*events, _describe_next_step(latest, as_at))
+
+
+def _describe_drafting(workshop: Workshop | None, name: str, as_at: date) -> str:
+    position = f"The {name} has not yet been submitted for approval."
+    if workshop is None:
+        return position
+    due_on = workshop.draft_due_on
+    if due_on and due_on < as_at:
+        position = f"The {name} was due by {_format_deadline(due_on)} and has not yet been submitted for approval."
+    elif due_on:
+        position = f"The {name} is due to be ready by {_format_deadline(due_on)}."
+    boards = [stage.body.name_on(as_at) for stage in approval_routes.board_stages(workshop.route)]
+    return f"{position} Once it is ready, it will go to {_list_in_order(boards)}." if boards else position
+
+
+def _describe_next_step(passage: Passage, as_at: date) -> str:
+    draft = passage.edition
+    has_ended = passage.ended_at is not None and timezone.localdate(passage.ended_at) <= as_at
+    submission = passage.submissions.filter(submitted_at__date__lte=as_at).order_by("stage").last()
+    if submission is None:
+        return ""
+    decision = next((made for made in selectors.decisions_on(draft, as_at) if made.submission == submission), None)
+    stage = approval_routes.stage(passage, submission.stage)
+    later = [other.body_name for other in approval_routes.stages(passage) if other.number > stage.number]
+    if decision and approval_routes.accepts(stage, decision.outcome):
+        if later and not has_ended:
+            return f"It goes next to {_list_in_order(later)}."
+        if not later and draft.effective_on:
+            return f"It takes effect on {format_date(draft.effective_on)}."
+        return "It is not yet in force."
+    if has_ended or (decision and decision.outcome == Outcome.REFERRED_BACK):
+        return "It is back with its authors for revision."
+    return _describe_wait(submission, later, as_at, is_returning=decision is not None)
+
+
+def _describe_wait(submission: Submission, later: Sequence[str], as_at: date, *, is_returning: bool) -> str:
+    board = submission.body.name_on(as_at)
+    onward = f" It is then due to go to {_list_in_order(later)}." if later else ""
+    verb = "returns" if is_returning else "goes next"
+    items = AgendaItem.objects.listed().filter(submission=submission, meeting__state__in=TO_COME | HAS_MET)
+    starts = items.order_by("meeting__starts_at").values_list("meeting__starts_at", flat=True)
+    if upcoming := starts.filter(meeting__starts_at__date__gte=as_at, meeting__state__in=TO_COME).first():
+        return f"It {verb} to the {board} on {format_date(timezone.localdate(upcoming))}.{onward}"
+    met = starts.filter(meeting__starts_at__date__lte=as_at, meeting__state__in=HAS_MET).last()
+    if met and not is_returning and submission.state != SubmissionState.PROPOSED:
+        return f"The {board} met on {format_date(timezone.localdate(met))}, and its decision is awaited.{onward}"
+    return f"It {verb} to the {board}.{onward}"
+
+
+def _list_in_order(boards: Sequence[str]) -> str:
+    return f"the {', then to the '.join(boards)}"
+
+
+def _started_on(passage: Passage) -> date:
+    return timezone.localdate(passage.started_at)
+
+
+def _format_deadline(day: date) -> str:
+    is_month_end = day == date.max or (day + timedelta(days=1)).day == 1
+    return f"the end of {day:%B %Y}" if is_month_end else format_date(day)

@@ -14,7 +14,7 @@ from governance.meetings.minutes.actions import minutes as minutes_actions
 from governance.models import Meeting, MeetingAction, Minutes, Person
 from governance.rules import notice_periods
 from governance.scrutiny import emails as scrutiny_emails
-from governance.scrutiny.actions import attachments, questions, recommendations
+from governance.scrutiny.actions import questions, recommendations
 from signpost.errors import ErrorDetail
 
 REQUEST_FIELDS = ("asked_of", "received_on")
@@ -66,7 +66,7 @@ def correct_action(
         if is_public and action.agenda_item:
             _correct_draft_minutes(action.agenda_item.meeting, old_line, format_action(action), reason, by)
         if changes_attachment:
-            attachments.replace_attachment(action=action, upload=attachment, by=by)
+            recommendations.replace_attachment(action=action, upload=attachment, by=by)
         if action.asked_of_id and (changes_attachment or changed.intersection(_RESPONSE_FIELDS)):
             scrutiny_emails.notify_answered(action, is_correction=True)
         is_awaited = action.state == MeetingAction.State.OPEN and action.answered_on is None

@@ -1,9 +1,10 @@
-"""Record scrutiny's recommendations and the executive's responses.
+"""Record scrutiny's recommendations and the executive's responses, with their attachments.
 
 An executive must respond within two months of receipt (Local Government Act 2000, section 9FE). A recommendation is
 a meeting action, so the scrutiny board closes it (`meetings.actions.action_items.close_action`), not the responder.
 """
 
+import hashlib
 from datetime import date
 
 from django.core.files import File
@@ -11,13 +12,14 @@ from django.db.models import F, Q, QuerySet
 from django.utils import timezone
 
 from governance.core import permissions
+from governance.core.files import actions as file_actions
 from governance.core.ledger import chain, corrections
 from governance.exceptions import raise_if_errors
 from governance.meetings.actions import action_items
-from governance.models import AgendaItem, Body, LegalKind, MeetingAction, Person, Post, Terms
+from governance.models import AgendaItem, Body, LegalKind, MeetingAction, Person, Post, ResponseAttachment, Terms
+from governance.models.hiding.reader import public_redactor
 from governance.rules import agenda, double_submit, notice_periods, terms_of_reference
 from governance.scrutiny import emails
-from governance.scrutiny.actions import attachments
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
@@ -108,7 +110,7 @@ def answer(
         else:
             chain.save_with_entry(action, action="action.answered", by=by)
         if attachment:
-            attachments.replace_attachment(action=action, upload=attachment, by=by)
+            replace_attachment(action=action, upload=attachment, by=by)
         emails.notify_answered(action, is_correction=is_correction)
         return action
 
@@ -213,3 +215,33 @@ def answered_for_responder(person: Person, on: date) -> QuerySet[MeetingAction]:
 def _legal_kind(body: Body, on: date) -> str | None:
     in_force = terms_of_reference.in_force(body, on)
     return in_force.legal_kind if in_force else None
+
+
+def replace_attachment(*, action: MeetingAction, upload: File | None, by: Person) -> None:
+    """Take down any current attachment and add `upload`, in the transaction of an action that has checked `by`."""
+    for current in action.attachments.filter(is_removed=False):
+        current.is_removed = True
+        chain.save_with_entry(current, action="responseattachment.removed", by=by)
+        if MeetingAction.objects.public().contains(action):
+            emails.notify_attachment_taken_down(current)
+    if upload is None:
+        return
+    raise_if_errors(validate_upload(upload))
+    file = file_actions.store_file(name=str(upload.name), data=read_upload(upload), by=by)
+    attachment = ResponseAttachment(meeting_action=action, file=file)
+    chain.save_with_entry(attachment, action="responseattachment.added", by=by)
+
+
+def validate_upload(upload: File) -> list[str]:
+    data = read_upload(upload)
+    if hashlib.sha256(data).hexdigest() in public_redactor().hidden.files:
+        message = (
+            "This file has been taken down or redacted. Choose another, or ask the monitoring officer to restore it."
+        )
+        return [ErrorDetail(message, code="file_withheld")]
+    return file_actions.validate_file(name=str(upload.name), data=data)
+
+
+def read_upload(upload: File) -> bytes:
+    """Return the whole file, even if it has been read before."""
+    return b"".join(upload.chunks())

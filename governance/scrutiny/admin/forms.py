@@ -13,7 +13,7 @@ from django.utils.text import get_text_list
 from governance.core import permissions
 from governance.models import AgendaItem, Body, MeetingAction
 from governance.scrutiny import emails
-from governance.scrutiny.actions import attachments, questions, recommendations
+from governance.scrutiny.actions import questions, recommendations
 from governance.ui.base_forms import ActionModelForm, BaseActionForm, BaseCorrectionForm, PrefilledForm
 from governance.ui.fields import DayInput, PlanActionField, build_file_field, raise_errors, set_queryset, textarea
 from governance.ui.repeats import RepeatCheckForm, find_similar
@@ -144,8 +144,8 @@ class ResponseFieldsMixin(HiddenContentMixin, BaseActionForm):
             upload = self.fields["attachment"].clean(self["attachment"].data)
         except forms.ValidationError:
             return
-        if upload and not attachments.validate_upload(upload):
-            self.ask_about_hidden_content([check_file(upload.name, attachments.read_upload(upload))])
+        if upload and not recommendations.validate_upload(upload):
+            self.ask_about_hidden_content([check_file(upload.name, recommendations.read_upload(upload))])
 
     def clean_outcome(self) -> str:
         return str(self.cleaned_data["outcome"] or self.about.outcome)
@@ -159,7 +159,7 @@ class ResponseFieldsMixin(HiddenContentMixin, BaseActionForm):
     def clean_attachment(self) -> File | None:
         upload: File | None = self.cleaned_data["attachment"]
         if upload:
-            raise_errors(attachments.validate_upload(upload), code="invalid_file")
+            raise_errors(recommendations.validate_upload(upload), code="invalid_file")
         return upload
 
     def clean(self) -> dict[str, Any]:

@@ -4,7 +4,7 @@ from typing import Any
 
 from django.db.models import QuerySet
 from django.http import FileResponse, Http404, HttpRequest
-from django.urls import URLPattern, path
+from django.urls import URLPattern, path, reverse_lazy
 from django.utils import timezone
 from django.views.decorators.http import require_safe
 from wagtail.admin.auth import permission_required
@@ -14,8 +14,16 @@ from governance.core.files.responses import serve_file
 from governance.models import Appointment, Body, LegalKind, MeetingAction, Person, Post
 from governance.scrutiny import selectors
 from governance.scrutiny.actions import questions, recommendations
-from governance.scrutiny.admin.forms import PlanActionForm, QuestionForm, ReportBackForm, ResponseForm
+from governance.scrutiny.admin.forms import (
+    AnswerRecommendationForm,
+    PlanActionForm,
+    QuestionForm,
+    RecommendForm,
+    ReportBackForm,
+    ResponseForm,
+)
 from governance.ui.base import get_blocking_errors, get_current_person
+from governance.ui.buttons.base import Actions, RecordActionView
 from governance.ui.ledger_views import LedgerFormView, LedgerViewSet, ViewSetActionView
 from governance.ui.record_urls import get_item_url, get_record_url
 
@@ -141,3 +149,30 @@ def attachment(request: HttpRequest, pk: int) -> FileResponse:
     if pk not in attached:
         raise Http404
     return serve_file(attached[pk].file)
+
+
+class RecommendView(RecordActionView):
+    page_title = "Make scrutiny recommendation"
+    form_class = RecommendForm
+    action = staticmethod(recommendations.recommend)
+    validator = staticmethod(recommendations.validate_recommendation)
+    subject = "agenda_item"
+    success_message = "Scrutiny recommendation recorded: {object}."
+    success_url = reverse_lazy("scrutiny_admin:index")
+
+
+class AnswerRecommendationView(RecordActionView):
+    page_title = "Record response"
+    form_class = AnswerRecommendationForm
+    action = staticmethod(recommendations.answer)
+    validator = staticmethod(recommendations.validate_response)
+    subject = "action"
+    success_message = "Response recorded: {object}."
+    success_url = reverse_lazy("scrutiny_admin:index")
+    stores_uploads = False
+
+    def is_listed(self) -> bool:
+        return self.object.answered_on is None
+
+
+ACTIONS: Actions = {"item": {"recommend": RecommendView}, "action": {"answer": AnswerRecommendationView}}

@@ -1,17 +1,21 @@
-"""Look up the actions that the features have registered for a record."""
+"""Look up the actions that the features have registered for a record, and open the one that a URL names."""
 
 from collections.abc import Collection
 from operator import itemgetter
 
 from django.db.models import Model
+from django.http import Http404, HttpRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
+from wagtail.admin.auth import permission_required
 
 from governance.core.ledger.registry import get_model
+from governance.core.permissions import PERMISSION
 from governance.models import Person
 from governance.models.hiding.kinds import KINDS
 from governance.ui.base import AvailableAction
 from governance.ui.buttons.base import Actions
-from governance.ui.record_urls import is_discarded
+from governance.ui.record_urls import get_detail_url, is_discarded
 
 # The models that actions apply to, keyed by URL slug.
 MODELS = {kind.slug or name: get_model(name) for name, kind in KINDS.items() if kind.slug or kind.is_redactable}
@@ -64,3 +68,14 @@ def applies_to(name: str, about: Model) -> bool:
 def get_kind(about: Model) -> str:
     """Return the record's slug in action URLs, or an empty string if it has no actions."""
     return next((kind for kind, model in MODELS.items() if isinstance(about, model)), "")
+
+
+@permission_required(PERMISSION)
+def open_action(request: HttpRequest, kind: str, pk: int, name: str) -> HttpResponseBase:
+    view_class = ACTIONS.get(kind, {}).get(name)
+    if view_class is None:
+        raise Http404
+    about = get_object_or_404(MODELS[kind]._base_manager, pk=pk)
+    if not applies_to(name, about):
+        return redirect(get_detail_url(about))
+    return view_class.as_view(model=MODELS[kind], object=about)(request, pk=pk)

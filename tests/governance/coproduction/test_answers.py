@@ -9,7 +9,7 @@ from django.utils import timezone
 from governance.approvals.actions import default_route
 from governance.approvals.workshops.actions import complete_workshop
 from governance.audit import integrity, timeline
-from governance.coproduction import actions, replacement, selectors
+from governance.coproduction import actions, selectors
 from governance.coproduction.actions import answers
 from governance.coproduction.comments import count_open_comments, list_comments
 from governance.coproduction.consultations.actions import circulations, comments, consultations
@@ -141,7 +141,7 @@ def test_comments_from_every_source_can_be_closed_answered_and_reopened(cast, ed
 def test_answering_again_corrects_the_answer_to_every_source(edition, everything, answer):
     first = [answer([key]) for key in everything]
 
-    versions = {comment.key: replacement.get_version([comment]) for comment in list_comments(edition)}
+    versions = {comment.key: answers.get_answers_version([comment]) for comment in list_comments(edition)}
     second = [answer([key], response="We cut the wait.", replaces=versions[key]) for key in everything]
 
     assert second == first

@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from governance.approvals.actions import default_route, submit
 from governance.approvals.workshops import actions as workshop_actions
-from governance.approvals.workshops.admin.forms import CompleteWorkshopForm
+from governance.approvals.workshops.admin import CompleteWorkshopForm
 from governance.coproduction import actions, selectors
 from governance.coproduction.admin.forms import say_when_public
 from governance.coproduction.consultations.actions import circulations, consultations

@@ -15,7 +15,7 @@ from wagtail.images.models import Image
 from wagtail.models import Site
 
 from cms.models import SiteSettings, StrategyPage
-from governance.approvals.text_corrections.preview import preview_correction
+from governance.approvals.text_corrections.actions import preview_correction
 from governance.audit import integrity
 from governance.core.files import images, snapshot_html
 from governance.core.ledger.canonical_json import canonical

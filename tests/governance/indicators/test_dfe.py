@@ -9,7 +9,7 @@ import pytest
 from governance.indicators import defaults
 from governance.indicators.admin.forms import ImportForm
 from governance.indicators.imports import dfe
-from governance.indicators.imports.units import guess_unit
+from governance.indicators.imports.dfe import guess_unit
 from governance.indicators.periods import Period, parse_period
 from governance.indicators.values import parse_value
 from signpost.inputs import limits

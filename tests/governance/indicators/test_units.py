@@ -9,7 +9,7 @@ from django.core.management import call_command
 
 from governance.indicators import actions, selectors
 from governance.indicators.imports import dfe
-from governance.indicators.imports.units import guess_unit
+from governance.indicators.imports.dfe import guess_unit
 from governance.models import Indicator, Reading
 from tests.factories.governance import BY
 from tests.governance.indicators.tables import ENGLAND, row, table

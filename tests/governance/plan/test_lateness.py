@@ -10,8 +10,7 @@ from openpyxl import load_workbook
 from governance.models import BoardReport
 from governance.plan import selectors
 from governance.plan.actions import amendments, progress, revisions
-from governance.plan.admin.table.export import export_rows
-from governance.plan.admin.table.rows import load_rows
+from governance.plan.admin.table import export_rows, load_rows
 from governance.plan.lateness import count_late_in_plan
 from governance.reports import briefing_note, highlight, pack_index
 from governance.reports.actions import save_report

@@ -9,7 +9,7 @@ from django.utils import timezone
 from governance.approvals.actions.submit import submit_edition
 from governance.approvals.admin.forms import SubmitPrivatelyForm
 from governance.bodies.actions import registers
-from governance.coproduction.consultations.admin.circulation_forms import NewCirculationForm
+from governance.coproduction.consultations.admin.circulations import NewCirculationForm
 from governance.coproduction.consultations.admin.forms import NewConsultationForm
 from governance.decisions.admin.decision_forms import FormalitiesForm, InterestForm
 from governance.decisions.admin.forms import LinkForm, OverrideForm

@@ -1,28 +1,34 @@
 """Officers' views: run a consultation, and moderate, tag and export its comments."""
 
+from functools import partial
 from typing import Any
 
 from django.core.paginator import Paginator
 from django.db import transaction
 from django.db.models import Count, Q, QuerySet
 from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import URLPattern, path, reverse
+from django.views.decorators.http import require_POST, require_safe
+from wagtail.admin.auth import user_passes_test
 
 from governance.audit import timeline
-from governance.coproduction.admin.answer_views import get_crumbs as get_draft_crumbs
-from governance.coproduction.consultations import results, selectors
+from governance.coproduction.admin.answers import get_crumbs as get_draft_crumbs
+from governance.coproduction.consultations import selectors
 from governance.coproduction.consultations.actions import comments, consultations
-from governance.coproduction.consultations.admin import forms, held_comments
+from governance.coproduction.consultations.admin import forms
+from governance.coproduction.consultations.screening import get_screening
 from governance.coproduction.sections import section_headings
 from governance.core.redaction.permissions import redactor_for
 from governance.models import Consultation, ConsultationComment, Person
 from governance.ui.action_view import GovernanceActionView
-from governance.ui.base import get_blocking_errors, get_current_person, read_only_view, render_admin
+from governance.ui.base import get_blocking_errors, get_current_person, read_only_view, render_admin, run_action
 from governance.ui.ledger_views import LedgerViewSet, ViewSetActionView
 from signpost.errors import ErrorDetail
 from signpost.exports.csv_export import csv_response
 from signpost.screens.action_view import Crumb
 
+HELD_COMMENTS_TITLE = "Held consultation comments"
 Status = ConsultationComment.Status
 COMMENTS_PER_PAGE = 50
 HISTORY_LENGTH = 30
@@ -159,8 +165,8 @@ class ConsultationViewSet(BaseConsultationViewSet):
             path("<int:pk>/comments.csv", read_only_view(self.export_comments), name="export"),
             path("comments/<int:pk>/", ModerateView.as_view(), name="moderate"),
             path("comments/<int:pk>/refer/", ReferView.as_view(), name="refer"),
-            path("held/", held_comments.index, name="held"),
-            path("held/<int:pk>/release/", held_comments.release, name="release"),
+            path("held/", list_held_comments, name="held"),
+            path("held/<int:pk>/release/", release_held_comment, name="release"),
         ]
 
     def detail(self, request: HttpRequest, pk: int) -> HttpResponse:
@@ -185,7 +191,9 @@ class ConsultationViewSet(BaseConsultationViewSet):
             ),
             counts=selectors.count_comments(consultation),
             tables=list(
-                filter(None, [results.count_comments_by_group(consultation), *results.count_agreement(consultation)])
+                filter(
+                    None, [selectors.count_comments_by_group(consultation), *selectors.count_agreement(consultation)]
+                )
             ),
             status_filter=status,
             page=page,
@@ -211,3 +219,25 @@ def _get_crumbs(consultation: Consultation) -> list[Crumb]:
         return [("Consultations", reverse("consultations_admin:index"))]
     detail = (consultation.title, reverse("consultations_admin:detail", args=[consultation.pk]))
     return [*get_draft_crumbs(consultation.edition), detail]
+
+
+def is_moderator(user: Any) -> bool:
+    return get_screening().is_safeguarding_reader(user)
+
+
+@user_passes_test(is_moderator)
+@require_safe
+def list_held_comments(request: HttpRequest) -> HttpResponse:
+    held = ConsultationComment.objects.held().select_related("consultation", "reviewer")
+    return render_admin(
+        request, "governance/admin/coproduction/consultations/held.html", HELD_COMMENTS_TITLE, comments=held
+    )
+
+
+@user_passes_test(is_moderator)
+@require_POST
+def release_held_comment(request: HttpRequest, pk: int) -> HttpResponse:
+    comment = get_object_or_404(ConsultationComment, pk=pk)
+    success = f"Comment {pk} has been released for moderation."
+    run_action(request, success, partial(comments.release_comment, comment=comment, by=request.user))
+    return redirect("consultations_admin:held")

@@ -13,8 +13,8 @@ from django.views.decorators.http import require_http_methods, require_safe
 from governance.coproduction.consultations import selectors
 from governance.coproduction.consultations.actions import comments
 from governance.coproduction.consultations.forms import AgreementForm, CommentForm
-from governance.coproduction.consultations.results import count_agreement, count_comments_by_group
 from governance.coproduction.consultations.screening import get_screening
+from governance.coproduction.consultations.selectors import count_agreement, count_comments_by_group
 from governance.coproduction.public import get_responses
 from governance.coproduction.sections import Section, section_headings, select_for_agreement, split_sections
 from governance.core.files import snapshot_html

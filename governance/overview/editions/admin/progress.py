@@ -18,8 +18,7 @@ from governance.coproduction.admin import open_comments
 from governance.documents import approval_status
 from governance.documents.drafting import actions, permissions, selectors
 from governance.models import Edition
-from governance.overview.editions.admin.facts import EditionFacts, load_facts
-from governance.overview.editions.admin.route import list_steps
+from governance.overview.editions.admin.facts import EditionFacts, list_route_steps, load_facts
 from governance.overview.next_steps import editions as edition_steps
 from governance.overview.next_steps.jobs import Job
 from governance.ui.base import can_view_governance, render_admin, run_action
@@ -44,7 +43,7 @@ def progress(request: HttpRequest, pk: int) -> HttpResponse:
         send = partial(actions.send_to_lead, edition=edition, by=request.user)
         run_action(request, "Sent to the lead officer.", send)
         return redirect("drafts:progress", pk)
-    route = list_steps(EditionFacts(edition, request))
+    route = list_route_steps(EditionFacts(edition, request))
     return render_admin(
         request,
         "governance/admin/overview/editions/progress.html",

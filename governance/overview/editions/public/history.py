@@ -1,22 +1,25 @@
-"""A document's versions, who approved them, and what families changed."""
+"""A document's versions: who approved them, how they differ and what families changed."""
 
+from datetime import date
 from typing import Any
 
 from django.db.models import prefetch_related_objects
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.utils import timezone
 from django.views.decorators.http import require_safe
 
 from governance.approvals.prior_approvals import selectors as prior_approvals
 from governance.approvals.public import get_route_steps
+from governance.audit import versions
 from governance.coproduction import selectors as coproduction_selectors
 from governance.core.ledger import visibility
 from governance.documents import corrections
 from governance.documents import selectors as document_selectors
 from governance.documents.selectors import PublicEdition
-from governance.models import Document
+from governance.models import Document, Edition
 from governance.overview.editions.public import presenters
-from governance.overview.editions.public.versions import load_versions
+from governance.ui.public.cache import cache_as_public
 from governance.ui.public.slugs import get_by_slug
 
 
@@ -37,7 +40,7 @@ def document_history(request: HttpRequest, document: str) -> HttpResponse:
         "approval": _load_approval(public) if public else None,
         "coproduced": coproduced,
         "changes": {version: presenters.list_changes(version) for version in coproduced if version in current},
-        "text_versions": {version: load_versions(version.pk, overview.on) for version in entry.pending},
+        "text_versions": {version: _load_versions(version.pk, overview.on) for version in entry.pending},
         "assumptions": {version: document_selectors.assumption(version) for version in overview.on_its_route},
     }
     return render(request, "governance/documents/history.html", context)
@@ -62,6 +65,22 @@ def _load_approval(public: PublicEdition) -> dict[str, Any]:
         "public": public,
         "prior": prior_approvals.find_accepted(public.edition),
         "route": get_route_steps(public.edition, public),
-        "versions": load_versions(public.edition.pk, public.on) if public.pin else [],
+        "versions": _load_versions(public.edition.pk, public.on) if public.pin else [],
         "corrections": corrections.list_corrections(public.pin),
     }
+
+
+@cache_as_public
+def _load_versions(edition_id: int, today: date) -> list[versions.Version]:
+    """Return the rows of an edition's table. `today` is part of the cache key."""
+    return versions.list_public_versions(Edition.objects.get(pk=edition_id))
+
+
+@require_safe
+def compare(request: HttpRequest, document: str, edition: str) -> HttpResponse:
+    found = get_by_slug(edition, get_by_slug(document, visibility.public_documents()).editions.all())
+    rows = _load_versions(found.pk, timezone.localdate())
+    comparison = versions.compare(rows, request.GET.get("from", ""), request.GET.get("to", ""))
+    if comparison is None:
+        raise Http404
+    return render(request, "governance/documents/compare.html", {"edition": found, "comparison": comparison})

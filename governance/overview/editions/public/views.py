@@ -36,14 +36,15 @@ def documents(request: HttpRequest) -> HttpResponse:
 @require_safe
 def document(request: HttpRequest, document: str) -> HttpResponse:
     """Show the version in force, or else the latest public draft. Return 404 if nothing about it is public."""
-    entry = _load_entry(get_by_slug(document, visibility.public_documents()))
-    in_force = entry.overview.in_force
-    if in_force and (public := document_selectors.public_edition(in_force, overview=entry.overview)):
+    overview = _load_overview(get_by_slug(document, visibility.public_documents()))
+    (entry,) = presenters.build_pages([overview])
+    in_force = overview.in_force
+    if in_force and (public := document_selectors.public_edition(in_force, overview=overview)):
         return _render_edition(request, public, entry)
     context = {
         "entry": entry,
-        "layout": load_layout(entry.draft.pin.pk, entry.overview.on, is_in_force=False) if entry.draft else None,
-        "consultations": open_consultations.list_for_document(entry.overview.document.pk),
+        "layout": load_layout(entry.draft.pin.pk, overview.on, is_in_force=False) if entry.draft else None,
+        "consultations": open_consultations.list_for_document(overview.document.pk),
     }
     return render(request, "governance/documents/unapproved.html", context)
 
@@ -52,16 +53,16 @@ def document(request: HttpRequest, document: str) -> HttpResponse:
 def edition(request: HttpRequest, document: str, edition: str) -> HttpResponse:
     """Show the adopted text. Return 404 until every board has approved it and its effective date has come."""
     found = _edition(document, edition)
-    public = document_selectors.public_edition(found)
+    overview = _load_overview(found.document)
+    public = document_selectors.public_edition(found, overview=overview)
     if public is None:
         return _redirect_if_once_public(found)
-    return _render_edition(request, public, _load_entry(found.document) if public.is_in_force else None)
+    return _render_edition(request, public, presenters.build_pages([overview])[0] if public.is_in_force else None)
 
 
-def _load_entry(document: Document) -> presenters.DocumentPage:
+def _load_overview(document: Document) -> document_selectors.DocumentOverview:
     prefetch_related_objects([document], "editions")
-    (entry,) = presenters.build_pages([document_selectors.get_document_overview(document)])
-    return entry
+    return document_selectors.get_document_overview(document)
 
 
 def _render_edition(

@@ -8,9 +8,9 @@ from django.utils import timezone
 
 from governance.models import ReportingLink, ReportingRound
 from governance.plan.rounds.actions.updates import validate_date
-from governance.plan.rounds.defaults import name_period
 from governance.plan.rounds.forms import UpdateForm, build_text_field
 from governance.plan.rounds.items import Item
+from governance.plan.rounds.selectors import name_period
 from governance.ui.base_forms import BaseActionForm, PrefilledForm, ReasonForm
 from governance.ui.fields import DayInput
 

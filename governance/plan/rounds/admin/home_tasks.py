@@ -12,7 +12,7 @@ from governance.documents.approval_status import BEGUN
 from governance.models import Body, PlanYear, ReportingRound, SubmittedUpdate
 from governance.plan.outturn.selectors import find_outturn, list_new_final_results
 from governance.plan.rounds import selectors
-from governance.plan.rounds.defaults import get_next_round_date
+from governance.plan.rounds.selectors import get_next_round_date
 from governance.plan.selectors import pending_revision, revisions_of
 from governance.plan.target_checks import list_overtaken
 from governance.states import EditionState

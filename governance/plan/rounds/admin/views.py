@@ -24,9 +24,9 @@ from governance.plan.outturn.selectors import find_outturn
 from governance.plan.permissions import is_being_entered, validate_plan_lead
 from governance.plan.risks.permissions import can_read_risks
 from governance.plan.risks.selectors import list_round_risks
-from governance.plan.rounds import defaults, selectors
+from governance.plan.rounds import selectors
 from governance.plan.rounds.actions import rounds
-from governance.plan.rounds.actions.reopen import reopen_round, validate_reopen
+from governance.plan.rounds.actions.rounds import reopen_round, validate_reopen
 from governance.plan.rounds.admin.forms import CloseForm, ReopenForm, ReplaceLinkForm, RoundForm
 from governance.plan.rounds.items import Item
 from governance.reports.round_status import RoundStatus
@@ -83,7 +83,7 @@ class OpenView(GovernanceActionView):
         return plans.version_in_force(get_object_or_404(PlanYear, pk=self.kwargs["pk"]))
 
     def get_object(self) -> ReportingRound:
-        return defaults.build_next_round(self.year)
+        return selectors.build_next_round(self.year)
 
     def get_arguments(self) -> dict[str, Any]:
         return {"year": self.year, "by": self.by}

@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.coproduction import selectors
-from governance.coproduction.admin.answer_views import get_tab_url
+from governance.coproduction.admin.answers import get_tab_url
 from governance.models import StakeholderGroup
 from tests import accounts
 from tests.governance.support import officers

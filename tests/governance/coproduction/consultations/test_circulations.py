@@ -16,7 +16,7 @@ from governance.approvals.actions.submit import submit_edition
 from governance.audit import integrity
 from governance.bodies.actions import registers
 from governance.coproduction.consultations.actions import circulations, comments, consultations
-from governance.coproduction.consultations.admin.circulation_forms import ReviewersField
+from governance.coproduction.consultations.admin.circulations import ReviewersField
 from governance.coproduction.consultations.permissions import can_review
 from governance.coproduction.sections import split_sections
 from governance.coproduction.selectors import public_editions

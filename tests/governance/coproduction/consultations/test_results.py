@@ -6,7 +6,7 @@ from itertools import product
 import pytest
 
 from governance.coproduction import sections
-from governance.coproduction.consultations import results
+from governance.coproduction.consultations import selectors
 from governance.coproduction.consultations.actions import consultations
 from tests.governance.coproduction.consultations.support import SAME_ORIGIN, post_comment, select_element, spam_token
 
@@ -65,8 +65,8 @@ def test_results_are_counted_by_group(client, cast, consultation, days_later):
 @pytest.mark.parametrize(
     ("groups", "publish"),
     [
-        (5, lambda counts: (*results.suppress_small_counts(counts), sum(counts))),
-        (4, lambda counts: tuple(map(results.round_count, (*counts, sum(counts))))),
+        (5, lambda counts: (*selectors.suppress_small_counts(counts), sum(counts))),
+        (4, lambda counts: tuple(map(selectors.round_count, (*counts, sum(counts))))),
     ],
 )
 def test_no_small_count_can_be_worked_out_from_the_total(groups, publish):

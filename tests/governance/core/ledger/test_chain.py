@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from wagtail.models import Page
 
 from governance import verify
-from governance.audit import integrity, last_check
+from governance.audit import integrity
 from governance.core.files import storage
 from governance.core.ledger import chain, triggers
 from governance.core.ledger.actors import Command, Migration, System, declare_actor
@@ -394,13 +394,13 @@ class TestCommand:
         assert (status, len(lines)) == (1, 2)
 
     def test_last_check_is_saved(self, send_board, capsys, settings):
-        assert last_check.load() is None
+        assert integrity.load_last_check() is None
 
         self.run(capsys, "verify", "--quiet")
-        whole = last_check.load()
+        whole = integrity.load_last_check()
         tamper_with_terms(send_board)
         self.run(capsys, "verify")
-        broken = last_check.load()
+        broken = integrity.load_last_check()
 
         assert whole.report == integrity.Report(LedgerEntry.objects.count(), chain.head().hash, (), ())
         assert f"no problems found in {whole.report.entries} entries" in whole.sentence
@@ -411,10 +411,10 @@ class TestCommand:
 
     @pytest.mark.parametrize("damaged", ["", "{}", "[]", '{"at": "yesterday"}'])
     def test_unreadable_last_check_is_none(self, send_board, settings, damaged):
-        last_check.save(integrity.verify())
+        integrity.save_last_check(integrity.verify())
         (settings.DATA_DIR / "checkpoints" / "last-check.json").write_text(damaged)
 
-        assert last_check.load() is None
+        assert integrity.load_last_check() is None
 
     def test_verify_broken_ledger(self, send_board, capsys):
         tamper_with_terms(send_board)

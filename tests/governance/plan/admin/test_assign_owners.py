@@ -3,7 +3,7 @@ from django.urls import reverse
 
 from governance.exceptions import ActionError
 from governance.models import Person, PlanAction
-from governance.plan.actions import content, owners
+from governance.plan.actions import content, progress
 from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.support import approval_rounds, plans
@@ -36,9 +36,9 @@ def test_the_lead_gives_posts_to_a_new_person(cast, lead, is_approved):
 def test_refuses_an_owner_as_assigner_and_another_persons_address(cast):
     plan = plans.draft_plan(cast)
     with raises_code(ActionError, "not_partnership_officer"):
-        owners.assign_owners(assignments=[(Person(**NEW), [])], by=plan.owner)
+        progress.assign_owners(assignments=[(Person(**NEW), [])], by=plan.owner)
     with raises_code(ActionError, "email_taken"):
-        owners.assign_owners(assignments=[(Person(name="Al", email=plan.owner.user.email.upper()), [])], by=cast.lead)
+        progress.assign_owners(assignments=[(Person(name="Al", email=plan.owner.user.email.upper()), [])], by=cast.lead)
 
 
 def test_a_person_with_no_email_address_is_not_added_twice(cast, lead):

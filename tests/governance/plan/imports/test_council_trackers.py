@@ -13,7 +13,7 @@ from governance.plan import selectors, snapshot
 from governance.plan.actions import content, years
 from governance.plan.imports.actions import import_actions
 from governance.plan.imports.cells import read_status, read_timescale
-from governance.plan.imports.leads import LeadReader
+from governance.plan.imports.reader import LeadReader
 from signpost.inputs.exceptions import UnreadableInputError
 from tests.errors import raises_code
 from tests.factories import governance as making

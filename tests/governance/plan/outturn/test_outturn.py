@@ -16,7 +16,7 @@ from governance.exceptions import ActionError
 from governance.indicators.actions import save_indicator
 from governance.models import BoardReport, Measure, Outturn, Post, SubmittedUpdate
 from governance.models.hiding.reader import as_the_public
-from governance.overview.next_steps.plans import find_step
+from governance.overview.next_steps.approved import find_plan_step
 from governance.plan import selectors
 from governance.plan.actions import amendments, content, progress
 from governance.plan.actions.revisions import start_revision
@@ -133,7 +133,7 @@ def test_an_annual_plan_needs_no_review_date(cast, next_plan):
     adopt.bring_due_into_force(by=BY)
     next_plan.edition.refresh_from_db()
 
-    assert find_step(next_plan.edition, timezone.localdate()).title == "No action is needed"
+    assert find_plan_step(next_plan.edition, timezone.localdate()).title == "No action is needed"
 
 
 @pytest.mark.slow

@@ -11,7 +11,7 @@ from governance.meetings.actions import agenda, schedule
 from governance.models import BoardReport, Paper, Post
 from governance.plan.risks.actions import add_risk, edit_risk
 from governance.plan.rounds.actions import rounds
-from governance.reports import actions, annex, highlight, risks
+from governance.reports import actions, annex, highlight
 from signpost.exports.outline import as_text
 from tests.governance.plan.risks.support import DESCRIPTION, open_round
 from tests.governance.privacy.support import erase_row
@@ -56,7 +56,7 @@ def test_they_are_left_out_while_an_auditor_could_read_the_annex(cast, plan, ris
     auditor.groups.add(Group.objects.get(name="Auditor"))
 
     assert not read_annex(report)
-    assert risks.are_left_out(report, cast.lead)
+    assert annex.are_risks_left_out(report, cast.lead)
 
 
 def test_they_are_left_out_if_any_reader_may_not_read_them(cast, plan, risk):

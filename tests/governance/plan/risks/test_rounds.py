@@ -7,7 +7,7 @@ from governance.models import Risk, SubmittedUpdate
 from governance.overview.home.own_actions import iter_plan_tasks
 from governance.plan.risks.actions import close_risk, edit_risk
 from governance.plan.rounds.actions import review, rounds, updates
-from governance.plan.rounds.actions.reopen import reopen_round
+from governance.plan.rounds.actions.rounds import reopen_round
 from tests.governance.plan.risks.support import (
     DESCRIPTION,
     MITIGATION,

@@ -14,7 +14,7 @@ from governance.plan import measures
 from governance.plan.actions import progress
 from governance.plan.rounds import selectors
 from governance.plan.rounds.actions import review, rounds, updates
-from governance.plan.rounds.actions.reopen import reopen_round, validate_reopen
+from governance.plan.rounds.actions.rounds import reopen_round, validate_reopen
 from governance.reports.actions import attach_report, save_report
 from tests.errors import raises_code
 from tests.governance.support import officers

@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from governance.audit.record_history import name_user
+from governance.audit.field_changes import name_user
 from governance.meetings.actions import action_items
 from tests.governance.support import approval_rounds, officers
 from tests.governance.support.registers import module_data, monitoring

@@ -15,7 +15,7 @@ from governance.meetings.actions import action_items, papers, schedule, status, 
 from governance.meetings.minutes.actions import minutes as minutes_actions
 from governance.models import LedgerEntry, MeetingAction, Membership, Minutes, Paper, Post, Seat, Withholding, WorkItem
 from governance.models.hiding.reader import as_the_public
-from governance.privacy.redaction.admin.forms import LiftForm
+from governance.privacy.redaction.admin import LiftForm
 from governance.states import Outcome
 from tests.answers import download_status
 from tests.errors import raises_code

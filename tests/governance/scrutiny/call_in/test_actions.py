@@ -27,7 +27,7 @@ from governance.rules import effective_dates
 from governance.rules.notice_periods import LONDON
 from governance.rules.types import Formalities
 from governance.scrutiny.call_in import actions as call_in_actions
-from governance.scrutiny.call_in.admin.forms import CallInOutcomeForm
+from governance.scrutiny.call_in.admin import CallInOutcomeForm
 from governance.scrutiny.call_in.selectors import get_open_call_ins
 from governance.states import CallInState, EditionState, Outcome
 from signpost.errors import error_codes

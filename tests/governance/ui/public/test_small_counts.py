@@ -152,7 +152,7 @@ def test_no_public_output_holds_a_small_count(client, cast, plan, tmp_path, monk
     # A 3 is on every page. With a higher threshold, the small count can be one that appears nowhere else.
     small, large = 777, 4321
     monkeypatch.setattr("governance.models.hiding.small_counts.SMALLEST_PUBLIC_COUNT", 1000)
-    monkeypatch.setattr("governance.coproduction.consultations.results.SMALLEST_PUBLIC_COUNT", 1000)
+    monkeypatch.setattr("governance.coproduction.consultations.selectors.SMALLEST_PUBLIC_COUNT", 1000)
     with on(START):
         years = [row(2020, large), row(2021, large), row(2022, large), row(2023, small)]
         indicator, _ = load(*years, row(2023, small, BRISTOL), row(2023, small, REGION), projection_years=1)

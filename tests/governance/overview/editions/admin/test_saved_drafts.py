@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 from wagtail.models import Revision
 
-from governance.audit.record_history import name_user
+from governance.audit.field_changes import name_user
 from tests.governance.coproduction.consultations.support import select_element
 from tests.governance.support import approval_rounds, officers
 from tests.governance.support.registers import module_data, monitoring

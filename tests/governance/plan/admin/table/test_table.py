@@ -13,8 +13,7 @@ from governance.core.redaction.actions import withhold
 from governance.models import Post, Seat
 from governance.plan import selectors
 from governance.plan.actions import amendments, progress
-from governance.plan.admin.table.filters import FilterForm, sort_rows
-from governance.plan.admin.table.rows import load_rows
+from governance.plan.admin.table import FilterForm, load_rows, sort_rows
 from tests.factories import governance as making
 from tests.governance.plan.rounds.conftest import module_data, send
 from tests.governance.support import large_plans, officers

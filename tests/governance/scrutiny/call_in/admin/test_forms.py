@@ -9,7 +9,7 @@ from governance.core.ledger import corrections
 from governance.decisions.actions import publish
 from governance.rules import effective_dates
 from governance.scrutiny.call_in.actions import accept_call_in, correct_call_in, receive_call_in, refuse_call_in
-from governance.scrutiny.call_in.admin.forms import CallInForm, CallInOutcomeForm
+from governance.scrutiny.call_in.admin import CallInForm, CallInOutcomeForm
 from governance.states import CallInState
 from governance.ui.record_urls import get_detail_url, get_record_url
 from tests.factories import governance as making

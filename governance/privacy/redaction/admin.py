@@ -1,23 +1,35 @@
-"""Forms for withholding content from the public and for restoring it."""
+"""The screens that redact a record and lift a redaction, and the register of redactions."""
 
 import html
 import re
 from typing import Any
 
 from django import forms
-from django.db.models import Model
+from django.db.models import Model, QuerySet
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect
+from django.urls import reverse
 from django.utils.html import format_html
 from django.utils.text import Truncator
 
 from governance.core.redaction import actions as redaction_actions
+from governance.core.redaction import references
+from governance.core.redaction.actions import validate_monitoring_officer
 from governance.core.redaction.references import choices, column_label, row_of
 from governance.exceptions import ActionError
-from governance.models import Edition, Pin, Withholding
+from governance.models import Edition, Person, Pin, Withholding
+from governance.models.hiding.kinds import KINDS
 from governance.models.hiding.matching import split_paragraphs
 from governance.privacy.redaction.short_words import Mention, find_mentions
+from governance.ui.base import read_only_view, render_admin
 from governance.ui.base_forms import BaseActionForm, ReasonForm
+from governance.ui.buttons import registry as action_registry
+from governance.ui.buttons.base import Actions, RecordActionView
+from governance.ui.buttons.registry import MODELS
 from governance.ui.fields import set_choices, textarea
 from governance.ui.record_urls import get_detail_url
+from governance.ui.registers import RegisterViewSet
+from signpost.screens.action_view import Crumb
 
 # The characters shown before a word in another record.
 _CONTEXT_LENGTH = 60
@@ -113,3 +125,72 @@ class LiftForm(ReasonForm):
     def configure(self, about: Withholding) -> None:
         if (copies := len(redaction_actions.linked_redactions(about))) > 1:
             self.intro = f"The redaction will be lifted on all {copies} agendas or versions that have it."
+
+
+@read_only_view
+def withhold(request: HttpRequest) -> HttpResponse:
+    """Ask for a record's reference and redirect to its redaction form."""
+    reference_form = ReferenceForm(request.GET or None)
+    if reference_form.is_valid():
+        row = references.row_of(reference_form.cleaned_data["reference"])
+        return redirect(reverse("governance_admin:act", args=[action_registry.get_kind(row), row.pk, "withhold"]))
+    crumb = ("Redactions", reverse("redactions_register:index"))
+    return render_admin(
+        request, "governance/admin/redaction/withhold.html", "Redact a record", crumb, form=reference_form
+    )
+
+
+class RedactView(RecordActionView):
+    is_urgent = True
+    page_title = "Redact from public view"
+    form_class = WithholdForm
+    action = staticmethod(redaction_actions.withhold)
+    validator = staticmethod(redaction_actions.validate_withholding)
+    subject = "subject"
+    success_message = (
+        "Redacted from public view. If a board report on an agenda quotes this, it is withheld too. "
+        "Ask the clerk to replace it."
+    )
+
+    def is_listed(self) -> bool:
+        return self.by is not None and not redaction_actions.validate_monitoring_officer(self.by)
+
+
+class LiftRedactionView(RecordActionView):
+    page_title = "Lift redaction"
+    form_class = LiftForm
+    action = staticmethod(redaction_actions.lift)
+    validator = staticmethod(redaction_actions.validate_lift)
+    success_message = "Redaction lifted."
+
+
+ACTIONS: Actions = {"withholding": {"lift": LiftRedactionView}}
+# Actions for every record that the public can read.
+COMMON_ACTIONS: Actions = {
+    kind: {"withhold": RedactView} for kind, model in MODELS.items() if KINDS[str(model._meta.model_name)].is_redactable
+}
+
+
+class RedactionRegisterViewSet(RegisterViewSet):
+    model = Withholding
+    name = "redactions_register"
+    url_prefix = "governance/registers/withheld"
+    menu_label = "Redactions"
+    intro = "Content removed from public view, with the grounds."
+    export_headings = {
+        "subject": "Record",
+        "part": "Field",
+        "ground": "Ground",
+        "withheld_at": "Date redacted",
+        "withheld_by": "Redacted by",
+        "lifted_at": "Date lifted",
+    }
+    list_filter = ["ground"]
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[Withholding]:
+        return Withholding.objects.select_related("withheld_by")
+
+    def get_list_buttons(self, by: Person) -> list[Crumb]:
+        if validate_monitoring_officer(by):
+            return []
+        return [("Redact a record", reverse("governance_admin:withhold"))]

@@ -1,22 +1,37 @@
-"""Forms for a document that is already in force."""
+"""The screens that add, check, correct and show a document that is already in force."""
 
+from collections.abc import Iterator
 from typing import Any
 
 from django import forms
 from django.core.files.uploadedfile import UploadedFile
 from django.core.validators import URLValidator
+from django.db import transaction
+from django.forms import model_to_dict
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404
+from django.urls import reverse
 from django.utils.text import slugify
 
 from governance.approvals.prior_approvals import actions, permissions, selectors, validators
 from governance.core.files.actions import validate_file
 from governance.core.redaction.permissions import can_open_files
+from governance.documents.admin.views import get_crumb
 from governance.meetings.packs.content import get_extension
 from governance.meetings.packs.file_warnings import check_stored_file
 from governance.models import Body, Document, Edition, Person, PriorApproval
+from governance.plan.imports.actions import validate_import
+from governance.ui.action_view import GovernanceActionView
+from governance.ui.base import get_blocking_errors, get_current_person, read_only_view, render_admin
 from governance.ui.base_forms import BaseActionForm, BaseCorrectionForm, ReasonForm
+from governance.ui.buttons import registry as action_registry
+from governance.ui.buttons.base import Actions, RecordActionView, store_uploads
 from governance.ui.fields import DayInput, DocumentField, set_queryset
+from governance.ui.home_tasks import Officer, Task
+from governance.ui.record_urls import get_detail_url
 from signpost.hidden_content.check import check_file
 from signpost.hidden_content.forms import HiddenContentMixin
+from signpost.screens.action_view import Crumb
 
 # Signpost writes the other types from the Local Offer's own data.
 _KINDS = [choice for choice in Document.Kind.choices if choice[0] not in Document.LOCAL_OFFER_KINDS]
@@ -187,3 +202,128 @@ class WithdrawForm(ReasonForm):
             )
         else:
             self.intro = "This version has not been published, so nothing public will change."
+
+
+class AddView(GovernanceActionView):
+    form_class = AddForm
+    validator = staticmethod(permissions.validate_any_lead)
+    page_title = "Add a document already in force"
+    button = AddForm.button
+    success_message = "Sent for checking."
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"about": self.by}
+
+    @transaction.atomic
+    def run(self, **values: Any) -> PriorApproval:
+        return actions.add_document(by=self.by, **store_uploads(values, self.by))
+
+    def get_crumbs(self) -> list[Crumb]:
+        return [get_crumb()]
+
+    def get_success_url(self) -> str:
+        return reverse("governance_admin:prior-approval", args=[self.result.pk])
+
+
+@read_only_view
+def detail(request: HttpRequest, pk: int) -> HttpResponse:
+    approval = get_object_or_404(PriorApproval.objects.select_related("document", "edition", "file"), pk=pk)
+    by = get_current_person(request)
+    plan = getattr(approval.edition, "plan_year", None)
+    is_waiting = approval.state == PriorApproval.State.SENT
+    is_new = approval.is_open and not approval.is_correction
+    return render_admin(
+        request,
+        "governance/admin/approvals/prior_approvals/detail.html",
+        str(approval),
+        get_crumb(),
+        approval=approval,
+        blocking_errors=validators.validate_document(approval.document) if is_new else [],
+        checkers=permissions.list_checkers(approval) if is_waiting else [],
+        draft_actions=selectors.list_draft_actions(approval),
+        changes=_list_changes(approval),
+        may_open_file=can_open_files(approval, request.user) and selectors.is_available(approval.file),
+        may_import=plan and not get_blocking_errors(validate_import, by=by, year=plan),
+        actions=action_registry.get_available("priorapproval", approval, by, names=ACTIONS["priorapproval"]),
+        versions=approval.document.prior_approvals.exclude(pk=pk),
+    )
+
+
+def _list_changes(approval: PriorApproval) -> list[str]:
+    """Return the labels of the fields that a waiting correction would change."""
+    accepted = selectors.find_accepted(approval.edition)
+    if accepted is None or not approval.is_open:
+        return []
+    before = actions.get_details(accepted) | {"file": accepted.file}
+    changed = {name for name, value in before.items() if getattr(approval, name) != value}
+    return [str(field.verbose_name) for field in PriorApproval._meta.fields if field.name in changed]
+
+
+class AcceptDocumentView(RecordActionView):
+    page_title = "Accept and publish"
+    form_class = AcceptForm
+    action = staticmethod(actions.accept_document)
+    validator = staticmethod(actions.validate_accept)
+    subject = "approval"
+    success_message = "Published: {object}."
+
+    def get_also_shown(self) -> dict[str, Any]:
+        rows = [row for action in selectors.list_draft_actions(self.object) for row in (action.priority, action)]
+        return super().get_also_shown() | {"the plan’s actions": [list(model_to_dict(row).values()) for row in rows]}
+
+    def run(self, **values: Any) -> Any:
+        """The form has only ticks, which are not stored."""
+        return super().run()
+
+
+class ReturnDocumentView(RecordActionView):
+    page_title = "Return to the lead officer"
+    form_class = ReasonForm
+    action = staticmethod(actions.return_document)
+    validator = staticmethod(actions.validate_return)
+    subject = "approval"
+    success_message = "Returned: {object}."
+
+
+class CorrectDocumentView(RecordActionView):
+    page_title = "Correct"
+    form_class = CorrectForm
+    action = staticmethod(actions.correct_document)
+    validator = staticmethod(actions.validate_correct)
+    subject = "approval"
+    success_message = "Correction sent for checking."
+
+    def get_success_url(self) -> str:
+        return get_detail_url(self.result)
+
+
+class WithdrawDocumentView(RecordActionView):
+    page_title = "Withdraw"
+    form_class = WithdrawForm
+    action = staticmethod(actions.withdraw_document)
+    validator = staticmethod(actions.validate_withdraw)
+    subject = "approval"
+    success_message = "Withdrawn: {object}."
+
+
+ACTIONS: Actions = {
+    "priorapproval": {
+        "accept": AcceptDocumentView,
+        "return": ReturnDocumentView,
+        "correct": CorrectDocumentView,
+        "withdraw": WithdrawDocumentView,
+    }
+}
+
+
+def get_tasks(officer: Officer) -> Iterator[Task]:
+    """Yield the documents that the officer is asked to check, or that were returned to them as the lead."""
+    for approval in selectors.get_open():
+        day = approval.checked_on or approval.sent_on
+        if approval.state == PriorApproval.State.SENT:
+            if officer.person in permissions.list_checkers(approval):
+                title = "Check a document already in force"
+                yield Task(day, title, "Check document", approval, context=str(approval))
+        elif approval.document.overseen_by in officer.led:
+            title = "Correct or withdraw a returned document"
+            yield Task(day, title, "Open document", approval, context=str(approval))

@@ -1,15 +1,20 @@
-"""Forms for call-ins."""
+"""The clerk's screens for call-ins, and their register."""
 
 from typing import Any
 
 from django import forms
+from django.db.models import QuerySet
+from django.http import HttpRequest
 from django.utils import timezone
 
 from governance.models import Body, CallIn, Decision, Meeting, Person
 from governance.scrutiny.call_in import actions as call_in_actions
+from governance.scrutiny.call_in import selectors
 from governance.states import HAS_MET, CallInState
-from governance.ui.base_forms import BaseActionForm, BaseCorrectionForm
+from governance.ui.base_forms import BaseActionForm, BaseCorrectionForm, ReasonForm
+from governance.ui.buttons.base import Actions, RecordActionView
 from governance.ui.fields import DayInput, set_queryset, textarea
+from governance.ui.registers import RegisterViewSet
 
 _HEARING_OUTCOMES = (CallInState.UPHELD, CallInState.REFERRED_BACK, CallInState.TO_COUNCIL)
 
@@ -116,3 +121,93 @@ class CorrectCallInForm(BaseCorrectionForm):
             if name not in self.changed_data or not self.cleaned_data.get(name):
                 self.cleaned_data.pop(name, None)
         return self.cleaned_data
+
+
+class AcceptCallInView(RecordActionView):
+    page_title = "Accept call-in"
+    form_class = AcceptCallInForm
+    action = staticmethod(call_in_actions.accept_call_in)
+    validator = staticmethod(call_in_actions.validate_ruling)
+    subject = "call_in"
+    success_message = "Accepted as valid: {object}."
+
+
+class RefuseCallInView(RecordActionView):
+    page_title = "Reject call-in"
+    form_class = ReasonForm
+    action = staticmethod(call_in_actions.refuse_call_in)
+    validator = staticmethod(call_in_actions.validate_ruling)
+    subject = "call_in"
+    success_message = "Rejected as invalid: {object}."
+
+
+class RecordHearingView(RecordActionView):
+    page_title = "Record call-in outcome"
+    form_class = CallInOutcomeForm
+    action = staticmethod(call_in_actions.record_hearing)
+    validator = staticmethod(call_in_actions.validate_hearing)
+    subject = "call_in"
+    success_message = "Outcome recorded: {object}."
+
+
+class EndCallInView(RecordActionView):
+    page_title = "Close without a hearing"
+    form_class = ReasonForm
+    action = staticmethod(call_in_actions.end_call_in)
+    validator = staticmethod(call_in_actions.validate_end)
+    subject = "call_in"
+    success_message = "Closed without a hearing: {object}."
+
+
+class CorrectCallInView(RecordActionView):
+    page_title = "Correct"
+    form_class = CorrectCallInForm
+    action = staticmethod(call_in_actions.correct_call_in)
+    validator = staticmethod(call_in_actions.validate_correction)
+    subject = "call_in"
+    success_message = "Correction saved."
+
+
+class ReceiveCallInView(RecordActionView):
+    page_title = "Record call-in"
+    form_class = CallInForm
+    action = staticmethod(call_in_actions.receive_call_in)
+    validator = staticmethod(call_in_actions.validate_request)
+    success_message = "Call-in recorded: {object}."
+
+
+ACTIONS: Actions = {
+    "call-in": {
+        "accept": AcceptCallInView,
+        "refuse": RefuseCallInView,
+        "answer": RecordHearingView,
+        "end": EndCallInView,
+        "correct": CorrectCallInView,
+    },
+    "decision": {"call-in": ReceiveCallInView},
+}
+
+
+class CallInRegisterViewSet(RegisterViewSet):
+    model = CallIn
+    name = "call_ins_register"
+    url_prefix = "governance/registers/call-ins"
+    menu_label = "Call-ins"
+    section = "After a decision"
+    intro = "Executive decisions called in for scrutiny. To record a call-in, open the decision."
+    export_headings = {
+        "decision.title": "Decision",
+        "decision.body_name": "Committee or board",
+        "received_at": "Received",
+        "state": "Status",
+        "heard_at": "Heard at",
+        "grounds": "Grounds",
+        "answer": "Outcome",
+    }
+    list_filter = ["decision__body", "state"]
+
+    def is_in_use(self) -> bool:
+        return selectors.is_in_use(timezone.localdate())
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[CallIn]:
+        return CallIn.objects.select_related("decision__body", "heard_at__body").order_by("-received_at")

@@ -1,1 +1,0 @@
-"""Screens for a document that is already in force."""

@@ -1,1 +1,0 @@
-"""Admin views for the workshop stage of an approval route."""

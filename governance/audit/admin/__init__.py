@@ -1,1 +1,0 @@
-"""Admin screens for the audit trail and each record’s history."""

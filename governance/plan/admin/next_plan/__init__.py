@@ -1,1 +1,0 @@
-"""The screen that starts the next plan from the current one."""

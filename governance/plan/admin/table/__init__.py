@@ -1,1 +1,0 @@
-"""The table of a plan's actions, with its filters and export."""

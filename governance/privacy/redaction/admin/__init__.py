@@ -1,1 +1,0 @@
-"""Admin screens for redacting a record and lifting a redaction."""

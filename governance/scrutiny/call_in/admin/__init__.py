@@ -1,1 +1,0 @@
-"""Call-in's buttons, forms, tasks, next steps and register."""
