@@ -41,7 +41,7 @@ class DecisionSitemap(Sitemap):
     limit = URLS_PER_PAGE
 
     def items(self) -> QuerySet[Decision]:
-        return Decision.objects.open().latest_versions().exclude_text_corrections()
+        return Decision.records.open().latest_versions().exclude_text_corrections()
 
 
 class ListingSitemap(Sitemap):

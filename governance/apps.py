@@ -17,7 +17,7 @@ class GovernanceConfig(AppConfig):
         from governance.core.ledger import erasure_triggers
         from governance.core.ledger.actors import register_sqlite_functions
         from governance.core.redaction.read_guard import refuse_unredacted_read
-        from governance.decisions import signal_handlers as chair_links
+        from governance.decisions import signal_handlers as decisions
         from governance.evidence.signal_handlers import copy_citations, copy_evidence
         from governance.meetings.packs.signal_handlers import update_packs
         from governance.meetings.paper_sources import signal_handlers as paper_sources
@@ -40,7 +40,7 @@ class GovernanceConfig(AppConfig):
         paper_sources.connect()
         post_migrate.connect(_install_triggers, sender=self)
         # These need a deleted account's person, so they come before it is unlinked.
-        chair_links.connect()
+        decisions.connect()
         reviewer_links.connect()
         owner_links.connect()
         pre_delete.connect(_unlink_deleted_user, sender=settings.AUTH_USER_MODEL)

@@ -9,7 +9,7 @@ SET_UP = System("set-up")
 
 
 def is_new_site() -> bool:
-    return not Decision.objects.filter(confirmation__isnull=False).exists()
+    return not Decision.records.filter(confirmation__isnull=False).exists()
 
 
 def can_manage(actor: User, account: User) -> bool:

@@ -11,6 +11,7 @@ from governance.core.ledger import visibility
 from governance.core.redaction.permissions import can_read_draft
 from governance.documents.approval_status import BEGUN, get_public_access_by_edition
 from governance.models import Condition, Decision, Edition, Pin, TextCorrection
+from governance.models.decisions.decision import LATEST_FIRST
 from governance.rules.exempt_information import is_private_decision
 from governance.ui.record_urls import get_detail_url
 
@@ -20,12 +21,12 @@ class DecisionSource(GovernanceSource, TableSource):
     text_fields = ("wording", "reasons", "alternatives", "minute_number", "public_title", "public_wording")
 
     def get_queryset(self) -> QuerySet[Decision]:
-        decisions = Decision.objects.open() if self.is_public else Decision.objects.all()
-        current = decisions.exclude_replaced().exclude_text_corrections().with_later_status()
+        decisions = Decision.records.open() if self.is_public else Decision.records.all()
+        current = decisions.exclude_replaced().exclude_text_corrections()
         return (
             current.select_related("body", "confirmation", "agenda_item")
             .prefetch_related("conditions")
-            .by_original_date()
+            .order_by(*LATEST_FIRST)
         )
 
     def filter_by_text(self, term: Term) -> Q:

@@ -35,7 +35,7 @@ def _on_minutes_saved(instance: Minutes, **kwargs: Any) -> None:
     """Queue the meeting's unconfirmed decisions, which published minutes make public."""
     if instance.is_unpublished:
         return
-    decisions = Decision.objects.unconfirmed().filter(agenda_item__meeting=instance.meeting_id)
+    decisions = Decision.records.unconfirmed().filter(agenda_item__meeting=instance.meeting_id)
     outbox.enqueue_rows(SOURCE, decisions.values_list("pk", flat=True))
 
 
@@ -44,7 +44,7 @@ def _on_record_changed(sender: type[Model], pk: int, **kwargs: Any) -> None:
     if sender is Decision:
         outbox.enqueue_rows(SOURCE, [pk])
     elif sender is Edition:
-        decisions = Decision.objects.filter(submission__passage__edition=pk)
+        decisions = Decision.records.filter(submission__passage__edition=pk)
         outbox.enqueue_rows(SOURCE, decisions.values_list("pk", flat=True))
 
 

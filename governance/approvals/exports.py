@@ -213,9 +213,9 @@ def get_summary(pin: Pin) -> str:
 
 def _get_earlier_decisions(submission: Submission, meeting_on: date | None) -> DecisionQuerySet:
     """Return the decisions at earlier stages and in earlier rounds, and this board's earlier deferrals."""
-    deferred = Q(submission=submission, outcome=Outcome.DEFERRED, decided_on__lt=meeting_on or date.max)
+    deferred = Q(submission=submission, outcome=Outcome.DEFERRED, current__decided_on__lt=meeting_on or date.max)
     earlier = Q(submission__passage__edition=submission.passage.edition_id, submission__lt=submission.pk)
-    return Decision.objects.filter(deferred | earlier).confirmed_or_imported()
+    return Decision.records.filter(deferred | earlier).confirmed_or_imported()
 
 
 def _earlier_decisions(report: _Report) -> Iterator[Part]:
@@ -225,7 +225,6 @@ def _earlier_decisions(report: _Report) -> Iterator[Part]:
     decisions = (
         earlier.latest_versions()
         .exclude_voided()
-        .with_later_status()
         .filter(kind__in=(Decision.Kind.RESOLUTION, Decision.Kind.CORRECTION))
         .select_related("body", "agenda_item")
         .prefetch_related(Prefetch("conditions", Condition.objects.select_related("discharge")))

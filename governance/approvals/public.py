@@ -17,7 +17,7 @@ from governance.documents import routes as draft_routes
 from governance.documents import selectors as document_selectors
 from governance.documents.routes import RouteChooser
 from governance.models import CLOSED, AgendaItem, Body, Decision, Edition, Meeting, Passage, Submission, Workshop
-from governance.models.decisions.decision import DecisionQuerySet
+from governance.models.decisions.decision import IN_LEDGER, UNCONFIRMED_CORRECTION, DecisionQuerySet
 from governance.rules import approval_routes
 from governance.states import HAS_MET, ON_AN_AGENDA, EditionState, MeetingState, Outcome, SubmissionState
 
@@ -133,11 +133,10 @@ def _load_outlines(editions: Collection[Edition]) -> dict[int, RouteOutline]:
 def _get_route_decisions() -> DecisionQuerySet:
     """Return a queryset to filter. It is built once, because building it takes longer than running it."""
     return (
-        Decision.objects.in_ledger()
+        Decision.records.filter(IN_LEDGER)
         .published()
         .exclude_replaced()
-        .exclude_unconfirmed_corrections()
-        .with_later_status()
+        .exclude(UNCONFIRMED_CORRECTION)
         .select_related("confirmation", "agenda_item")
         .order_by("pk")
     )
@@ -255,7 +254,7 @@ def _find_embargoed(submissions: list[Submission], published: dict[int | None, D
         elif last.outcome != Outcome.APPROVED or last.taken_back:
             in_doubt.append(submission.pk)
     if in_doubt:
-        later = Decision.objects.filter(submission__in=in_doubt).unconfirmed().exclude_unconfirmed_corrections()
+        later = Decision.records.filter(submission__in=in_doubt).unconfirmed().exclude(UNCONFIRMED_CORRECTION)
         embargoed.update(later.unpublished().values_list("submission", flat=True))
     return embargoed
 

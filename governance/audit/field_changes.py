@@ -83,7 +83,7 @@ def diff_rows(
     """
     changes = []
     for field in model._meta.concrete_fields:
-        name = field.attname
+        name = field.column
         if field.editable and name in before and name in after and canonical(before[name]) != canonical(after[name]):
             changes.append(_build_change(field, before[name], after[name], names))
     return tuple(changes)

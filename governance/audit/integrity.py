@@ -1,8 +1,8 @@
 """The integrity check.
 
 It checks the hash chain and its checkpoints, each row and its latest history record against its last ledger entry,
-and stored files against their hashes. A page that differs from its adopted snapshot is reported but is not a
-failure, because the public sees the snapshot.
+each decision's state against its rows, and stored files against their hashes. A page that differs from its adopted
+snapshot is reported but is not a failure, because the public sees the snapshot.
 """
 
 import hashlib
@@ -24,6 +24,7 @@ from governance.core.ledger import registry as ledger_registry
 from governance.core.ledger.canonical_json import canonical, digest
 from governance.core.ledger.merkle import Tree
 from governance.core.ledger.serializers import GENESIS_HASH, VERSION, changed_columns, hashed_fields, serialize_rows
+from governance.decisions.actions.state import find_wrong_states
 from governance.documents import approval_status, snapshot_format
 from governance.documents.actions import snapshots
 from governance.documents.pages import GovernedPage
@@ -72,6 +73,7 @@ def verify(*, progress: Callable[[Iterator[LedgerEntry]], Iterable[LedgerEntry]]
         *checkpoints.find_inconsistencies(chain.tree),
         *_check_rows(chain),
         *_check_histories(chain),
+        *_check_decision_states(),
         *_check_snapshots(chain),
         *_check_files(),
     ]
@@ -210,6 +212,16 @@ def _check_histories(chain: _Chain) -> Iterator[str]:
             elif changed := changed_columns(newest[subject], row):
                 differing = ", ".join(changed)
                 yield f"{subject}: its latest history entry does not match the ledger: {differing}."
+
+
+def _check_decision_states() -> Iterator[str]:
+    try:
+        wrong = list(find_wrong_states())
+    except (AttributeError, LookupError, TypeError, ValueError) as error:  # as in _check_rows()
+        yield f"The decisions’ states cannot be checked: {error}."
+        return
+    for pk in wrong:
+        yield f"The stored state of decision:{pk} does not match its records. Run `signpost ledger rebuild`."
 
 
 def _latest_history_rows(model: type[Model]) -> Iterator[tuple[str, dict[str, Any]]]:

@@ -91,7 +91,7 @@ def kinds() -> list[tuple[str, str]]:
 def of_edition(edition: Edition) -> list[Line]:
     """Return the full history of an edition, oldest first."""
     submissions = Submission.objects.filter(passage__edition=edition)
-    decisions = Decision.objects.filter(submission__in=submissions)
+    decisions = Decision.records.filter(submission__in=submissions)
     ledger_lines = of_rows(
         edition,
         *edition.workshops.all(),
@@ -171,7 +171,7 @@ def _meeting_records(meeting: Meeting) -> list[Model]:
     items = meeting.items.all()
     rows = [meeting, *items, *meeting.attendance.all(), *meeting.papers.all(), *meeting.minutes.all()]
     rows += meeting.apologies.all()
-    decisions = Decision.objects.filter(agenda_item__in=items)
+    decisions = Decision.records.filter(agenda_item__in=items)
     confirmations = Confirmation.objects.filter(decision__in=decisions)
     actions = MeetingAction.objects.filter(Q(agenda_item__in=items) | Q(closed_at_meeting=meeting))
     notes = Rectification.objects.filter(Q(meeting=meeting) | Q(decision__in=decisions))

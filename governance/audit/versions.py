@@ -123,11 +123,11 @@ def _iter_submissions(edition: Edition, *, is_public: bool) -> Iterator[Version]
 
 
 def _iter_decisions(edition: Edition, *, is_public: bool) -> Iterator[Version]:
-    decisions = Decision.objects.open() if is_public else Decision.objects.all()
+    decisions = Decision.records.open() if is_public else Decision.records.all()
     is_about_edition = Q()
     for prefix in CONCERNS_PREFIXES:
         is_about_edition |= Q(**{f"{prefix}pin__edition": edition})
-    current = decisions.filter(is_about_edition).latest_versions().exclude_voided().with_later_status()
+    current = decisions.filter(is_about_edition).latest_versions().exclude_voided()
     for decision in current.select_related("pin", "body", "confirmation__confirmed_by").order_by("pk"):
         original = decision.original
         if not original.submission_id and decision.outcome not in GRANTING:

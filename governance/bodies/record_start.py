@@ -33,7 +33,7 @@ def validate_before_body_record(body: Body, day: date) -> list[ErrorDetail]:
 def _find_site_start() -> date | None:
     """Return the day on which a draft was first submitted or a decision first recorded. Until then it is being set up."""
     submitted = Submission.objects.exclude(basis=Basis.IMPORTED).aggregate(first=Min("submitted_at"))
-    recorded = Decision.objects.exclude(basis=Basis.IMPORTED).aggregate(first=Min("recorded_at"))
+    recorded = Decision.records.exclude(basis=Basis.IMPORTED).aggregate(first=Min("recorded_at"))
     return _get_earliest_day(submitted["first"], recorded["first"])
 
 

@@ -40,7 +40,7 @@ def _describe_version(version: Decision) -> str:
     earlier = version.previous_version
     if earlier is None or any(map(exempt_information.is_private_decision, (earlier, version))):
         return note
-    public = Decision.objects.for_the_public().in_bulk([earlier.pk, version.pk])
+    public = Decision.records.for_the_public().in_bulk([earlier.pk, version.pk])
     return " ".join([note, *_compare(public[earlier.pk], public[version.pk])])
 
 

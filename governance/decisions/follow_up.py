@@ -79,14 +79,12 @@ def load_related_rows(decision_id: int, item_id: int | None) -> RelatedRows:
     )
 
 
-def for_decision(decision: Decision, *, rows: RelatedRows | None = None, holds: bool | None = None) -> FollowUp:
+def for_decision(decision: Decision, *, rows: RelatedRows | None = None) -> FollowUp:
     """Return what has happened to the decision since it was recorded.
 
-    To save queries, pass `rows` and `holds` (whether the decision is still valid) if they are already loaded.
+    To save queries, pass `rows` if they are already loaded.
     """
     rows = rows or load_related_rows(effective_dates.granted_by(decision).pk, decision.agenda_item_id)
-    if holds is None:
-        holds = Decision.objects.still_valid().filter(pk=decision.pk).exists()
     later = _later_decisions(decision)
     published_at = rows.published_at
     if decision.is_external and (notice := effective_dates.get_notice(decision)):
@@ -94,7 +92,7 @@ def for_decision(decision: Decision, *, rows: RelatedRows | None = None, holds: 
     return FollowUp(
         decision=decision,
         published_at=published_at,
-        effective_on=effective_dates.starts_on(decision) if holds and decision.decided_on else None,
+        effective_on=effective_dates.starts_on(decision) if decision.current.is_valid and decision.decided_on else None,
         window=effective_dates.window(decision) if rows.published_at else None,
         call_ins=rows.call_ins,
         conditions=tuple(decision.conditions.select_related("discharge", "owner", "discharger").for_the_public()),
@@ -189,13 +187,13 @@ def _awaits_notice(status: FollowUp) -> bool:
 
 def _later_decisions(decision: Decision) -> list[Decision]:
     """Return the confirmed decisions about this one, newest first."""
-    return list(Decision.objects.confirmed_or_imported().filter(concerns=decision).order_by("-pk"))
+    return list(Decision.records.confirmed_or_imported().filter(concerns=decision).order_by("-pk"))
 
 
 def _decided_again_by(decision: Decision) -> Decision | None:
     """Return the resolution that replaced this one, on the same snapshot (or on none)."""
     again = (
-        Decision.objects.confirmed_or_imported()
+        Decision.records.confirmed_or_imported()
         .exclude_voided()
         .filter(concerns=decision, kind=Decision.Kind.RESOLUTION)
     )

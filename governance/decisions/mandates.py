@@ -16,7 +16,7 @@ from governance.models import (
     Pin,
     Post,
 )
-from governance.models.decisions.decision import OUTSIDE_A_MEETING, LaterStatus
+from governance.models.decisions.decision import OUTSIDE_A_MEETING, Status
 from governance.rules import (
     resolutions,
     separation_of_duties,
@@ -234,12 +234,12 @@ def _validate_authority(body: Body, mandate: Mandate, day: date, *, is_left_to_t
 
 def _was_in_effect(resolution: Decision, day: date) -> bool:
     """Return whether the delegation applied on `day`. Rescinding it does not affect earlier decisions."""
-    if Decision.objects.still_valid().filter(pk=resolution.pk).exists():
+    if resolution.current.is_valid:
         return True
     rescinded = (
         resolution.later.confirmed_or_imported().filter(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING).first()
     )
-    return resolution.later_status == LaterStatus.RESCINDED and bool(
+    return resolution.current.status == Status.RESCINDED and bool(
         rescinded and rescinded.decided_on and day < rescinded.decided_on
     )
 

@@ -8,9 +8,10 @@ from django.utils import timezone
 
 from governance.core.ledger.serializers import subject_of
 from governance.models import Condition, Decision, Passage
+from governance.models.decisions.decision import Status
 from governance.models.hiding.hidden import withheld
 from governance.rules import exempt_information
-from governance.states import ConditionState, EditionState
+from governance.states import GRANTING, ConditionState, EditionState
 
 CONFIRM_WITHIN = timedelta(days=14)
 ENDED_STATES = (EditionState.WITHDRAWN, EditionState.REJECTED, EditionState.LAPSED)
@@ -31,7 +32,7 @@ def get_version_to_publish(decision: Decision) -> Decision:
     if any(is_private(latest) != is_private(decision) for is_private in privacy_tests):
         return decision
     conditions = Prefetch("conditions", Condition.objects.for_the_public())
-    return Decision.objects.with_later_status().prefetch_related(conditions).for_the_public().get(pk=latest.pk)
+    return Decision.records.prefetch_related(conditions).for_the_public().get(pk=latest.pk)
 
 
 def list_as_corrected(recorded: Iterable[Decision]) -> list[Decision]:
@@ -52,8 +53,8 @@ def open_conditions() -> QuerySet[Condition]:
 
     Excludes conditions on an edition that has ended or been resubmitted with a material change.
     """
-    decided = Q(decision__in=Decision.objects.still_valid().values("pk")) | Q(
-        decision__in=Decision.objects.unconfirmed()
+    decided = Q(decision__in=Decision.records.still_valid().values("pk")) | Q(
+        decision__in=Decision.records.unconfirmed()
     )
     return _filter_open_conditions(decided)
 
@@ -67,7 +68,7 @@ def _filter_open_conditions(decided: Q) -> QuerySet[Condition]:
 
 def confirmed_conditions() -> QuerySet[Condition]:
     """Return the open conditions of confirmed decisions, earliest due first."""
-    queryset = _filter_open_conditions(Q(decision__in=Decision.objects.still_valid().values("pk")))
+    queryset = _filter_open_conditions(Q(decision__in=Decision.records.still_valid().values("pk")))
     related = "decision__body", "decision__submission__passage__edition", "owner", "discharger", "discharge"
     return queryset.select_related(*related).order_by(F("due_on").asc(nulls_last=True), "pk")
 
@@ -75,5 +76,12 @@ def confirmed_conditions() -> QuerySet[Condition]:
 def confirmations_overdue(*, on: date | None = None) -> QuerySet[Decision]:
     """Return decisions that were not confirmed within `CONFIRM_WITHIN`, oldest first."""
     on = on or timezone.localdate()
-    late = Decision.objects.unconfirmed().filter(recorded_at__date__lt=on - CONFIRM_WITHIN)
+    late = Decision.records.unconfirmed().filter(recorded_at__date__lt=on - CONFIRM_WITHIN)
     return late.select_related("body", "agenda_item__meeting", "recorded_by").order_by("recorded_at")
+
+
+def get_outdated_rescissions() -> QuerySet[Decision]:
+    """Return unconfirmed rescissions of a decision that has since been corrected. They should target the correction."""
+    corrections = Decision.records.still_valid().filter(kind=Decision.Kind.CORRECTION)
+    moot = Decision.records.filter(current__status=Status.MOOT, kind=Decision.Kind.RESCISSION, outcome__in=GRANTING)
+    return moot.filter(concerns__in=corrections.values("concerns"))

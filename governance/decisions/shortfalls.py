@@ -31,7 +31,7 @@ def suggest_reason(item: AgendaItem, found: list[str]) -> str:
     """Return a reason that the clerk has already given for the shortfalls `found`, or an empty string."""
     if not found:
         return ""
-    last = Decision.objects.exclude_replaced().filter(agenda_item__meeting=item.meeting_id).order_by("pk").last()
+    last = Decision.records.exclude_replaced().filter(agenda_item__meeting=item.meeting_id).order_by("pk").last()
     repeated = ""
     # A redacted decision has no safe name, and its reason must not be published again.
     if last and last.shortfalls == found and not exempt_information.is_private_decision(last) and get_safe_name(last):

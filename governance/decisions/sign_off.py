@@ -45,11 +45,11 @@ def describe_occasion(decision: Decision) -> str:
 def get_entries(decision: Decision) -> QuerySet[Decision]:
     """Return every entry recorded for the decision's meeting. Between meetings, return it and its replacements."""
     if decision.agenda_item:
-        return Decision.objects.filter(agenda_item__meeting=decision.agenda_item.meeting_id)
+        return Decision.records.filter(agenda_item__meeting=decision.agenda_item.meeting_id)
     ids = [decision.pk]
-    while replacement := Decision.objects.filter(replaces=ids[-1]).first():
+    while replacement := Decision.records.filter(replaces=ids[-1]).first():
         ids.append(replacement.pk)
-    return Decision.objects.filter(pk__in=ids)
+    return Decision.records.filter(pk__in=ids)
 
 
 def list_current(decision: Decision) -> list[Decision]:
@@ -68,7 +68,7 @@ def list_current(decision: Decision) -> list[Decision]:
 def get_waiting() -> QuerySet[Decision]:
     """Return the unconfirmed decisions that are not with the clerk for a query or a public summary, in agenda order."""
     queried = DecisionQuery.objects.filter(replied_at=None).values("decision")
-    waiting = Decision.objects.unconfirmed().exclude(pk__in=queried)
+    waiting = Decision.records.unconfirmed().exclude(pk__in=queried)
     waiting = waiting.exclude(agenda_item__access__in=CLOSED, public_wording="")
     return waiting.select_related("body", "agenda_item__meeting", "confirmation").order_by("agenda_item__number", "pk")
 
@@ -185,7 +185,7 @@ class Confirmers:
 
 
 def get_open_queries() -> QuerySet[DecisionQuery]:
-    return DecisionQuery.objects.filter(replied_at=None, decision__in=Decision.objects.unconfirmed())
+    return DecisionQuery.objects.filter(replied_at=None, decision__in=Decision.records.unconfirmed())
 
 
 def get_live_links(decision: Decision) -> QuerySet[ConfirmationLink]:

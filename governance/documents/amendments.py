@@ -6,13 +6,13 @@ text. The one exception is a correction after approval, which a second officer a
 """
 
 from collections.abc import Iterator
+from typing import Any
 
-from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.db.models import F, Q, QuerySet
 
 from governance.core.ledger import chain
-from governance.models import Condition, Decision, Edition, Passage, Pin, RouteStage, TextCorrection
-from governance.models.decisions.decision import OUTSIDE_A_MEETING, DecisionQuerySet
-from governance.rules import approval_routes
+from governance.models import Condition, Decision, Edition, Passage, Pin, TextCorrection
+from governance.models.decisions.decision import DecisionQuerySet
 from governance.states import GRANTING, ConditionState, EditionState, Outcome
 
 # An edition that was in force stays readable, because a later rescission is not retrospective.
@@ -22,29 +22,22 @@ ENDED = frozenset({EditionState.SUPERSEDED, EditionState.LAPSED})
 def get_effective_decisions(edition: Edition) -> DecisionQuerySet:
     """Return the decisions that are in effect or, for an ended edition, were in effect when it came into force."""
     if edition.state not in ENDED or edition.effective_on is None:
-        return Decision.objects.still_valid()
-    return _as_corrected_at_adoption(Decision.objects.still_valid(in_force_from=edition.effective_on))
+        return Decision.records.still_valid()
+    return _as_corrected_at_adoption(Decision.records.still_valid(in_force_from=edition.effective_on))
 
 
 def get_decisions_effective_at_start() -> DecisionQuerySet:
     """Bulk version of `get_effective_decisions` for ended editions, each as at its own effective date."""
-    start_field = "submission__passage__edition__effective_on"
-    undone = Q(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING) | Q(kind=Decision.Kind.CORRECTION)
-    settled = Decision.objects.confirmed_or_imported().alias_settled_at()
-    before = settled.filter(undone, concerns=OuterRef("pk"), settled_at__date__lt=OuterRef(start_field))
-    decisions = settled.exclude_sent_back_on_call_in()
-    corrected_since = Q(kind=Decision.Kind.CORRECTION, settled_at__date__gte=F(start_field))
-    return _as_corrected_at_adoption(decisions.exclude(corrected_since).exclude(Exists(before)))
+    start = F("submission__passage__edition__effective_on")
+    return _as_corrected_at_adoption(Decision.records.still_valid(in_force_from=start))
 
 
 def _as_corrected_at_adoption(decisions: DecisionQuerySet) -> DecisionQuerySet:
     """Apply the corrections made before an edition was adopted, which can be after its effective date."""
-    corrections = Decision.objects.confirmed_or_imported().filter(kind=Decision.Kind.CORRECTION, concerns__isnull=False)
-    in_time = corrections.alias_settled_at().filter(
-        submission__passage__edition__passages__ended_at__gte=F("settled_at")
-    )
-    counted = Q(pk__in=decisions.values("pk")) | Q(pk__in=in_time.exclude_sent_back_on_call_in().values("pk"))
-    return Decision.objects.filter(counted).exclude(pk__in=in_time.values("concerns"))
+    corrections = Decision.records.confirmed_or_imported().filter(kind=Decision.Kind.CORRECTION, concerns__isnull=False)
+    in_time = corrections.filter(submission__passage__edition__passages__ended_at__gte=F("current__settled_at"))
+    counted = Q(pk__in=decisions.values("pk")) | Q(pk__in=in_time.filter(current__is_sent_back=False).values("pk"))
+    return Decision.records.filter(counted).exclude(pk__in=in_time.values("concerns"))
 
 
 def get_open_text_conditions() -> QuerySet[Condition]:
@@ -52,7 +45,7 @@ def get_open_text_conditions() -> QuerySet[Condition]:
     return Condition.objects.filter(
         changes_text=True,
         state=ConditionState.OPEN,
-        decision__in=Decision.objects.still_valid().values("pk"),
+        decision__in=Decision.records.still_valid().values("pk"),
         decision__submission__passage__ended_at=None,
     )
 
@@ -69,8 +62,8 @@ def is_valid_substitute(pin: Pin, accepted: Pin, *, stage: int) -> bool:
     """Return whether `pin` is `accepted`, or amends it with the authority of the body at `stage` or a later one."""
     while pin.pk != accepted.pk:
         if not _is_accepted_correction(pin):
-            authorising_stage = get_authorising_stage(pin)
-            if authorising_stage is None or authorising_stage < stage:
+            authority = _get_authority(pin) or _get_referral(pin)
+            if not _is_at_or_after(authority, stage):
                 return False
         if pin.amends is None:
             return False
@@ -81,10 +74,7 @@ def is_valid_substitute(pin: Pin, accepted: Pin, *, stage: int) -> bool:
 def get_latest_version(pin: Pin, *, stage: int) -> Pin:
     """Return the latest version of `pin` after corrections and met conditions authorised at `stage` or later."""
     for amended in sorted(pin.amended_by.all(), key=lambda snapshot: snapshot.pk, reverse=True):
-        if _is_accepted_correction(amended):
-            return get_latest_version(amended, stage=stage)
-        decision = _get_delegating_decision(amended)
-        if decision and decision.submission and decision.submission.stage >= stage:
+        if _is_accepted_correction(amended) or _is_at_or_after(_get_authority(amended, submission=None), stage):
             return get_latest_version(amended, stage=stage)
     return pin
 
@@ -96,12 +86,8 @@ def get_latest_decided_version(decision: Decision) -> Pin | None:
     return get_latest_version(decision.pin, stage=decision.submission.stage) if decision.submission else decision.pin
 
 
-def get_authorising_stage(pin: Pin) -> int | None:
-    """Return the stage of the body that authorised this amendment, or None."""
-    for decision in (_get_meeting_amendment(pin), _get_delegating_decision(pin), _get_referral(pin)):
-        if decision is not None and decision.submission is not None:
-            return decision.submission.stage
-    return None
+def _is_at_or_after(authority: Decision | None, stage: int) -> bool:
+    return authority is not None and authority.submission is not None and authority.submission.stage >= stage
 
 
 def _is_accepted_correction(pin: Pin) -> bool:
@@ -111,34 +97,21 @@ def _is_accepted_correction(pin: Pin) -> bool:
     return correction is not None and chain.matches_ledger(correction, pin)
 
 
-def _get_meeting_amendment(pin: Pin) -> Decision | None:
-    """Return the decision that amended the wording at a stage that need not refer back to earlier bodies."""
-    decided = get_effective_decisions(pin.edition).filter(pin=pin, submission__pin=pin.amends_id)
-    for decision in decided.select_related("submission__passage").order_by("-pk"):
-        stage = approval_routes.stage(decision.submission.passage, decision.submission.stage)
-        advances = approval_routes.can_advance(
-            stage, outcome=decision.outcome, quorum_met=decision.quorum_of_outcome.get("met")
-        )
-        if advances and stage.amending == RouteStage.Amending.ALONE and matches_ledger(decision, pin):
-            return decision
-    return None
+def _get_authority(pin: Pin, **filters: Any) -> Decision | None:
+    """Return the decision that authorised this amendment, if it and the one that accepted the text still apply.
 
-
-def _get_delegating_decision(pin: Pin) -> Decision | None:
-    """Return the decision whose condition this snapshot meets, or whose clerical error it corrects."""
+    `filters` narrow the accepting decisions. A meeting's comes before a sign-off, which has no submission.
+    """
     effective = get_effective_decisions(pin.edition)
-    decided = effective.filter(pin=pin, submission=None, outcome__in=GRANTING)
-    for decision in decided.select_related("concerns__submission__passage").order_by("-pk"):
-        original = decision.original
-        first = original.concerns
-        if first is None or first.submission is None or not _is_among(effective.filter(outcome__in=GRANTING), first):
+    accepting = effective.filter(pin=pin, current__amended_under__isnull=False, **filters)
+    for decision in accepting.order_by(F("submission").desc(nulls_last=True), "-pk"):
+        authority = decision.current.amended_under
+        if authority != decision and not _is_among(effective.filter(outcome__in=GRANTING), authority):
             continue
-        if not matches_ledger(decision, first, pin):
+        if decision.original.kind == Decision.Kind.DISCHARGE and not _meets_its_condition(decision):
             continue
-        if original.kind == Decision.Kind.DISCHARGE and _meets_its_condition(decision):
-            return first
-        if original.kind == Decision.Kind.RESOLUTION and original.basis in OUTSIDE_A_MEETING:
-            return first
+        if matches_ledger(decision, authority, pin):
+            return authority
     return None
 
 
@@ -147,10 +120,7 @@ def _is_among(effective: DecisionQuerySet, decision: Decision) -> bool:
 
     Correcting the minutes does not cancel an amendment that the decision authorised.
     """
-    versions = [decision]
-    while corrected := versions[-1].later.confirmed_or_imported().filter(kind=Decision.Kind.CORRECTION).first():
-        versions.append(corrected)
-    return effective.filter(pk__in=[version.pk for version in versions]).exists()
+    return effective.filter(current__version=decision.current.version_id, pk__gte=decision.pk).exists()
 
 
 def _meets_its_condition(decision: Decision) -> bool:

@@ -45,7 +45,7 @@ def is_awaiting_amendment(passage: Passage) -> bool:
     if submission.state in OPEN_STATES:
         met = submission.agenda_items.listed().filter(meeting__state__in=HAS_MET, decisions__isnull=True)
         return met.exists()
-    settled = Decision.objects.still_valid().filter(submission=submission)
+    settled = Decision.records.still_valid().filter(submission=submission)
     if settled.filter(conditions__changes_text=True).exists():
         return amendments.find_decision_awaiting_changes(passage.edition) is not None
     return settled.filter(conditions__state=ConditionState.OPEN).exists()
@@ -53,7 +53,7 @@ def is_awaiting_amendment(passage: Passage) -> bool:
 
 def get_holding_conditions() -> QuerySet[Condition]:
     """Return the suspensive conditions that a correction added or reopened, which recall an edition to their stage."""
-    corrections = Decision.objects.confirmed_or_imported().filter(kind=Decision.Kind.CORRECTION)
+    corrections = Decision.records.confirmed_or_imported().filter(kind=Decision.Kind.CORRECTION)
     is_added = Q(decision__in=corrections.values("pk"))
     is_reopened = Q(decision__in=corrections.values("concerns__concerns"))
     return Condition.objects.filter(is_added | is_reopened, suspensive=True, state=ConditionState.OPEN)
@@ -205,7 +205,7 @@ def _prefetch_rare_relations(decisions: list[Any]) -> None:
 @cache
 def _get_resolutions(has_ended: bool) -> QuerySet[Any]:
     """Return a queryset to filter. It is built once, because building it takes longer than running it."""
-    effective = amendments.get_decisions_effective_at_start() if has_ended else Decision.objects.still_valid()
+    effective = amendments.get_decisions_effective_at_start() if has_ended else Decision.records.still_valid()
     return (
         effective.filter(kind__in=[Decision.Kind.RESOLUTION, Decision.Kind.CORRECTION])
         .select_related("submission__passage", "pin", "confirmation")

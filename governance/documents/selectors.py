@@ -99,8 +99,8 @@ def get_referrals(*editions: Edition) -> DecisionQuerySet:
     latest = {passage.edition_id: passage for passage in Passage.objects.filter(edition__in=drafts).order_by("number")}
     ended = [passage for passage in latest.values() if passage.ended_at]
     if not ended:
-        return Decision.objects.none()
-    return Decision.objects.still_valid().filter(submission__passage__in=ended, outcome=Outcome.REFERRED_BACK)
+        return Decision.records.none()
+    return Decision.records.still_valid().filter(submission__passage__in=ended, outcome=Outcome.REFERRED_BACK)
 
 
 @cache_until_changed
@@ -196,13 +196,7 @@ def public_edition(
     on = on or timezone.localdate()
     if not approval_status.is_public(edition, on):
         return None
-    decisions = (
-        Decision.objects.open()
-        .latest_versions()
-        .by_original_date()
-        .with_later_status()
-        .filter(submission__passage__edition=edition)
-    )
+    decisions = Decision.records.open().latest_versions().filter(submission__passage__edition=edition)
     overview = overview or get_document_overview(edition.document, on)
     start_dates = [
         other.effective_on for other in (overview.in_force, *overview.before) if other and other.effective_on
@@ -211,7 +205,7 @@ def public_edition(
         edition=edition,
         pin=approval_status.public_pin(edition, on),
         in_force=overview.in_force,
-        decisions=tuple(decisions.select_related("body", "confirmation").order_by("original_date", "pk")),
+        decisions=tuple(decisions.select_related("body", "confirmation").order_by("current__original_date", "pk")),
         on=on,
         until=min((day for day in start_dates if edition.effective_on and day > edition.effective_on), default=None),
     )

@@ -73,7 +73,7 @@ def between(before: Pin, after: Pin, *, since: Decision | None = None) -> Differ
 
 def since_own_decision(body: Body, pin: Pin) -> Difference | None:
     """Return the diff since the body's last settled decision on this edition, or None if there is none."""
-    return since_last(Decision.objects.confirmed_or_imported().filter(body=body), pin)
+    return since_last(Decision.records.confirmed_or_imported().filter(body=body), pin)
 
 
 def since_last(decisions: DecisionQuerySet, pin: Pin) -> Difference | None:

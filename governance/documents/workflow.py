@@ -92,7 +92,7 @@ def _get_or_restart_state(page: Page, expected: Workflow, target: BoardStageTask
 
 def _get_pending_position(passage: Passage) -> int:
     """Return the position of the first stage that has not accepted, or of the last if all have."""
-    if not Decision.objects.confirmed_or_imported().filter(submission__passage__edition=passage.edition_id).exists():
+    if not Decision.records.confirmed_or_imported().filter(submission__passage__edition=passage.edition_id).exists():
         return 0
     accepted = approval_status.acceptances(passage)
     pending = (position for position, stage in enumerate(passage.stages) if stage["number"] not in accepted)

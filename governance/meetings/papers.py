@@ -257,7 +257,7 @@ def difference(paper: Paper) -> Difference | None:
     """Return the changes since the body's last public decision before the paper was published, or None."""
     if paper.pin is None:
         return None
-    public = Decision.objects.open().confirmed_or_imported().exclude(agenda_item__meeting=paper.meeting_id)
+    public = Decision.records.open().confirmed_or_imported().exclude(agenda_item__meeting=paper.meeting_id)
     before = public.filter(body=paper.meeting.body_id, recorded_at__lt=paper.published_at or timezone.now())
     return text_diff.since_last(text_diff.exclude_sign_offs(before), paper.pin)
 
@@ -270,7 +270,7 @@ def compare_with_stage_before(submission: Submission, paper: Paper | None = None
     pin = (paper or submission).pin
     if pin is None:
         return None
-    decisions = Decision.objects.confirmed_or_imported()
+    decisions = Decision.records.confirmed_or_imported()
     if paper and paper.published_at:
         decisions = decisions.filter(recorded_at__lte=paper.published_at)
     found = text_diff.since_stage_before(decisions, submission, pin)
@@ -299,7 +299,7 @@ def validate_not_removed(paper: Paper) -> list[str]:
 
 
 def validate_not_confirmed(item: AgendaItem) -> list[str]:
-    if not Decision.objects.confirmed_or_imported().filter(agenda_item=item).exists():
+    if not Decision.records.confirmed_or_imported().filter(agenda_item=item).exists():
         return []
     message = f"The papers for item {item.number} cannot be changed because its decision has been confirmed."
     return [ErrorDetail(message, code="decision_confirmed")]

@@ -39,7 +39,7 @@ from governance.models.decisions.confirmations import (
     DecisionQuery,
     Opening,
 )
-from governance.models.decisions.decision import DateCorrection, Decision
+from governance.models.decisions.decision import DateCorrection, Decision, DecisionState
 from governance.models.decisions.overrides import Override, OverrideProposal
 from governance.models.delivery.evidence import (
     Citation,

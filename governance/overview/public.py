@@ -27,7 +27,7 @@ def _check(section: str, today: date) -> bool:
         case "bodies":
             return Body.objects.exists()
         case "decisions":
-            decisions = Decision.objects
+            decisions = Decision.records
             return decisions.published().exclude(taken_in_private()).exists() or decisions.open_in_part().exists()
         case "documents":
             return adopted.exists() or visibility.public_documents().exists()

@@ -31,7 +31,7 @@ def approval(versions: Sequence[PlanYear], as_at: date) -> Iterator[Part]:
 def amendments(caption: str, changes: Sequence[PlanAmendment]) -> Iterator[Table]:
     """Set each amendment beside the edition that it changed."""
     public = (
-        Decision.objects.open()
+        Decision.records.open()
         .select_related("body")
         .in_bulk({amendment.decision_id for amendment in changes} - {None})
     )

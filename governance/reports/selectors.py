@@ -226,7 +226,7 @@ def decisions_on(edition: Edition, as_at: date, *, is_frozen: bool = False) -> l
 
     With `is_frozen`, ignore rescissions and corrections from that date on.
     """
-    valid = Decision.objects.open().still_valid(in_force_from=as_at if is_frozen else None)
+    valid = Decision.records.open().still_valid(in_force_from=as_at if is_frozen else None)
     queryset = valid.exclude_voided().filter(submission__passage__edition=edition)
     queryset = queryset.filter(kind__in=(Decision.Kind.RESOLUTION, Decision.Kind.CORRECTION))
     decisions = queryset.select_related("body", "submission", "confirmation")
@@ -241,8 +241,8 @@ def decisions_on(edition: Edition, as_at: date, *, is_frozen: bool = False) -> l
 
 def public_decisions(as_at: date) -> list[Decision]:
     """Return the decisions of which the public may read all or part, oldest first."""
-    readable = Q(pk__in=Decision.objects.open().values("pk")) | Q(pk__in=Decision.objects.open_in_part().values("pk"))
-    queryset = Decision.objects.filter(readable).latest_versions().with_later_status().for_the_public()
+    readable = Q(pk__in=Decision.records.open().values("pk")) | Q(pk__in=Decision.records.open_in_part().values("pk"))
+    queryset = Decision.records.filter(readable).latest_versions().for_the_public()
     related = ("body", "agenda_item", "confirmation", "opening", "mover__person", "seconder__person", "concerns")
     decisions = queryset.exclude_text_corrections().select_related(*related).prefetch_related("conditions")
     return sorted(

@@ -174,7 +174,7 @@ def blocking_errors(decision: Decision) -> list[str]:
 def publication_candidates(bodies: Collection[Body]) -> QuerySet[Decision]:
     """Return the decisions with no published notice that `unpublished_decisions()` chooses from."""
     return (
-        Decision.objects.exclude_replaced()
+        Decision.records.exclude_replaced()
         .filter(
             body__in=Terms.objects.filter(body__in=bodies, call_in_days__gt=0).values("body"),
             published_notice=None,
@@ -191,13 +191,13 @@ def unpublished_decisions(bodies: Collection[Body]) -> list[Decision]:
     Only bodies whose terms have ever allowed call-in are checked, because others publish no notice.
     """
     called_in = Terms.objects.filter(body__in=bodies, call_in_days__gt=0)
-    holding = Decision.objects.still_valid()
+    holding = Decision.records.still_valid()
     corrections = holding.filter(kind=Decision.Kind.CORRECTION, outcome__in=GRANTING, body__in=called_in.values("body"))
     corrected = [granted_by(decision).pk for decision in corrections.select_related("concerns") if _grants(decision)]
     recorded_here = (
         publication_candidates(bodies)
         .filter(
-            Q(pk__in=holding.values("pk")) | Q(pk__in=corrected) | Q(pk__in=Decision.objects.unconfirmed().values("pk"))
+            Q(pk__in=holding.values("pk")) | Q(pk__in=corrected) | Q(pk__in=Decision.records.unconfirmed().values("pk"))
         )
         .select_related("body", "agenda_item")
     )
@@ -219,13 +219,13 @@ def awaiting_reconsideration(body: Body | None, *, replaces: Decision | None = N
     or a second decision citing it would escape call-in. A reconsideration passed as `replaces` is ignored.
     """
     reconsidered = (
-        Decision.objects.exclude_replaced()
+        Decision.records.exclude_replaced()
         .exclude_voided()
         .filter(kind=Decision.Kind.RESOLUTION, concerns=OuterRef("pk"))
     )
     if replaces:
         reconsidered = reconsidered.exclude(pk=replaces.pk)
-    decisions = body.decisions.confirmed_or_imported() if body else Decision.objects.confirmed_or_imported()
+    decisions = body.decisions.confirmed_or_imported() if body else Decision.records.confirmed_or_imported()
     referred = decisions.filter(call_ins__state=CallInState.REFERRED_BACK, submission__isnull=True)
     return referred.exclude(Exists(reconsidered.exclude(outcome__in=OUTCOMES_WITHOUT_QUORUM)))
 

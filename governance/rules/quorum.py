@@ -263,7 +263,7 @@ def describe_decision_quorum(decision: Decision) -> list[tuple[str, str]]:
     own = " ".join(sentence for sentence in _recorded(decision) if not sentence.endswith(_LEFT))
     if decision.kind != Decision.Kind.CORRECTION:
         return [(WHO_DECIDED, own)]
-    first = Decision.objects.for_the_public().get(pk=decision.original.pk)
+    first = Decision.records.for_the_public().get(pk=decision.original.pk)
     if first.quorum == decision.quorum:
         # The figures are the same, or the correction was stored with only the original figures.
         return [(WHO_DECIDED, own)]

@@ -278,14 +278,14 @@ def validate_kind(resolution: Resolution, *, body: Body) -> list[str]:
     if concerns.body_id != body.pk:
         errors.append(ErrorDetail(f"Only the {concerns.body} {verb} its own decisions.", code="other_body"))
     errors += _validate_date_order(concerns, resolution)
-    if not Decision.objects.confirmed_or_imported().filter(pk=concerns.pk).exists():
+    if not Decision.records.confirmed_or_imported().filter(pk=concerns.pk).exists():
         errors.append(
             ErrorDetail(
                 "That decision has not been confirmed, so the clerk can correct it instead.",
                 code="earlier_decision_unconfirmed",
             )
         )
-    elif not Decision.objects.still_valid().filter(pk=concerns.pk).exists():
+    elif not Decision.records.still_valid().filter(pk=concerns.pk).exists():
         errors.append(
             ErrorDetail(
                 "That decision has already been rescinded, corrected or referred back.",

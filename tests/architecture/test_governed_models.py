@@ -172,9 +172,9 @@ def test_actions_are_keyword_only_and_take_an_actor(name):
 def test_every_action_module_has_a_validator(name):
     functions = public_functions(import_module(f"governance.{name}"))
 
-    # Advancing and erasing a row follow an already validated action, and the CSV import validates with a dry run.
+    # Advancing, erasing a row and deriving states follow a validated action. The CSV import validates with a dry run.
     followers = ("approvals.actions.advance", "approvals.actions.effects", "privacy.actions.erase_row")
-    if not name.startswith((*followers, "decisions.imports.actions")):
+    if not name.startswith((*followers, "decisions.actions.state", "decisions.imports.actions")):
         assert any(is_validator(function) for function in functions)
 
 
@@ -230,7 +230,7 @@ def test_only_action_modules_write_to_the_ledger():
 
 def test_direct_writes_are_detected(tmp_path):
     path = ROOT / "tests" / "architecture" / "__init__.py"
-    source = "Decision.objects.filter(pk=1).update(outcome='x')\nedition.save()\nPin.objects.create()\n"
+    source = "Decision.records.filter(pk=1).update(outcome='x')\nedition.save()\nPin.objects.create()\n"
 
     class FakePath(type(path)):
         def read_text(self, *args, **kwargs):

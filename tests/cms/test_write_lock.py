@@ -170,7 +170,7 @@ def test_an_interrupted_meeting_import_is_finished_by_running_it_again(body, mon
     assert AgendaItem.objects.count() == 2
 
     assert import_long_meeting(body).items == 5
-    assert (Meeting.objects.count(), Decision.objects.count()) == (1, 5)
+    assert (Meeting.objects.count(), Decision.records.count()) == (1, 5)
     assert not integrity.verify().problems
 
 

@@ -439,7 +439,7 @@ def read_minutes(meeting: Meeting) -> str:
 def settle(before: Board, decision: Decision) -> Decision:
     """Confirm a decision as the chair."""
     confirm.confirm_decision(decision=decision, by=before.chair)
-    return Decision.objects.get(pk=decision.pk)
+    return Decision.records.get(pk=decision.pk)
 
 
 def decide(before: Board, edition: Edition, outcome: Outcome = Outcome.APPROVED, **changed: object) -> Decision:

@@ -61,7 +61,7 @@ def test_decision_page_shows_its_confirmation(client, send_board, item, is_stand
 
 
 def test_cached_record_changes_with_a_decision_on_a_document(send_board, item):
-    count_settled = cache_as_public(lambda: Decision.objects.confirmed_or_imported().count())
+    count_settled = cache_as_public(lambda: Decision.records.confirmed_or_imported().count())
     decision = making.record(send_board, item)
     before = count_settled()
 
@@ -72,14 +72,14 @@ def test_cached_record_changes_with_a_decision_on_a_document(send_board, item):
 
 def test_cached_record_is_redacted_as_the_public_whoever_asks(send_board, item):
     decision = making.record(send_board, item, wording="That Robin’s placement be funded.")
-    read_wording = cache_as_public(lambda: Decision.objects.get(pk=decision.pk).wording)
+    read_wording = cache_as_public(lambda: Decision.records.get(pk=decision.pk).wording)
     assert "Robin" in read_wording()
 
     officer = making.council_officer(Post.MONITORING_OFFICER)
     redaction_actions.withhold(subject=decision, part="wording", ground=Withholding.Ground.PERSONAL, by=officer)
 
     with as_officer(OfficerRedactor(send_board.clerk.user)):
-        assert "Robin" in Decision.objects.get(pk=decision.pk).wording
+        assert "Robin" in Decision.records.get(pk=decision.pk).wording
         assert "Robin" not in read_wording()
 
 

@@ -48,7 +48,7 @@ def test_two_recorders_at_once(committed):
     assert sorted(type(result).__name__ for result in results) == ["ActionError", "Decision"]
     (error,) = (result for result in results if isinstance(result, ActionError))
     assert error.codes[0] == "already_recorded"
-    assert Decision.objects.count() == 1
+    assert Decision.records.count() == 1
     assert integrity.verify().is_whole
 
 

@@ -74,7 +74,7 @@ from tests.governance.support.rejections import assert_rejected
 def test_scenario_01_typo_fix_after_approval_needs_a_correction(send_board, wellbeing):
     edition = adopted(send_board, wellbeing)
     approved = approval_status.public_pin(edition)
-    decision = Decision.objects.get(body=wellbeing.body)
+    decision = Decision.records.get(body=wellbeing.body)
 
     write(edition, "Every child is heard!", author=send_board.lead)
     assert approval_status.public_pin(edition) == approved
@@ -267,7 +267,7 @@ def test_scenario_12_reversal_after_call_in_keeps_both_decisions(db):
         )
         second = decide(executive, edition, Outcome.REJECTED, **why)
 
-    assert list(Decision.objects.exclude_replaced().order_by("pk")) == [first, second]
+    assert list(Decision.records.exclude_replaced().order_by("pk")) == [first, second]
     assert second.concerns == first
     assert follow_up.for_decision(first).is_struck_through
     assert CallIn.objects.get().state == CallInState.REFERRED_BACK
@@ -330,7 +330,7 @@ def test_scenario_15_snapshot_survives_later_edits(db):
     write(edition, "Something else.", author=cast.lead)
     get_document_model().objects.all().delete()
 
-    pin = Decision.objects.get(pk=decision.pk).pin
+    pin = Decision.records.get(pk=decision.pk).pin
     assert "Every child is heard." in pin.html
     assert [storage.path(file.sha256).read_bytes() for file in pin.files.all()] == [b"the plan as it was"]
     assert snapshots.validate_integrity(pin) == []
@@ -363,7 +363,7 @@ def test_scenario_17_exempt_decision_is_not_listed_publicly(db):
     private.refresh_from_db()
     decision = settle(committee, record(committee, private))
 
-    assert decision not in Decision.objects.open()
+    assert decision not in Decision.records.open()
     assert "public_summary_required" in error_codes(publish.validate_publication(decision=decision, by=committee.clerk))
 
 

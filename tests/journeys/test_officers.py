@@ -69,7 +69,7 @@ def test_one_command_fourteen_forms_and_three_passwords_lead_to_an_approved_stra
 
     assert Edition.objects.get().state == EditionState.IN_FORCE
     assert SUMMARY in client.get(chair.page.find("a", string="View the published document")["href"], follow=True).text
-    assert (Decision.objects.confirmed_or_imported().count(), Override.objects.count()) == (2, 0)
+    assert (Decision.records.confirmed_or_imported().count(), Override.objects.count()) == (2, 0)
     assert (len(forms), forms.count("Choose a password")) == (17, 3), forms
 
     lead.open("/admin/set-up/people/add/")

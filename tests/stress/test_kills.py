@@ -68,7 +68,7 @@ class ApprovalRun:
 
     def is_to_be_adopted(self) -> bool:
         """Return whether the last board's decision awaits sign-off."""
-        decisions = Decision.objects.filter(submission__passage__edition=self.edition)
+        decisions = Decision.records.filter(submission__passage__edition=self.edition)
         return decisions.filter(submission__stage=len(self.boards), confirmation=None).exists()
 
     def _next(self) -> Callable[[], object] | None:
@@ -87,7 +87,7 @@ class ApprovalRun:
             return lambda: self._list(submission, board)
         item = submission.agenda_items.latest("pk")
         if submission.state == SubmissionState.DECIDED:
-            decision = Decision.objects.exclude_replaced().get(agenda_item=item)
+            decision = Decision.records.exclude_replaced().get(agenda_item=item)
             return lambda: confirm.confirm_decision(decision=decision, by=board.chair)
         if item.meeting.state == MeetingState.SCHEDULED:
             return lambda: status.hold_meeting(meeting=item.meeting, by=board.clerk)
@@ -157,7 +157,7 @@ def assert_can_resume(walk: ApprovalRun) -> None:
     walk.until()
 
     assert walk.now.state == EditionState.IN_FORCE
-    assert [decision.submission.stage for decision in Decision.objects.filter(pin__edition=walk.edition)] == [2, 1]
+    assert [decision.submission.stage for decision in Decision.records.filter(pin__edition=walk.edition)] == [2, 1]
     with making.clock(walk.begins + A_DAY):
         assert_no_partial_state(walk)
 

@@ -105,7 +105,7 @@ def test_two_officers_decide_the_same_item(race, send, submissions, rng):
             partial(making.record, send, agenda_item, second, by=other),
         )
 
-        decision = Decision.objects.get(agenda_item=agenda_item)
+        decision = Decision.records.get(agenda_item=agenda_item)
         assert "already_recorded" in loser_codes(results)
         message = "".join(result.message for result in results)
         assert re.search(
@@ -192,7 +192,7 @@ def test_clerk_rerecords_while_chair_confirms(race, send, submissions):
         )
 
         assert loser_codes(results) & {"decision_confirmed", "decision_re_recorded"}
-        standing = Decision.objects.exclude_replaced().get(agenda_item=agenda_item)
+        standing = Decision.records.exclude_replaced().get(agenda_item=agenda_item)
         assert standing.is_settled == (standing == decision)
     assert integrity.verify().is_whole
 

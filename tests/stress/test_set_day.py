@@ -18,4 +18,4 @@ def test_the_demonstration_loads_on_whatever_day_is_set(committed, settings, day
     settings.TODAY = timezone.localdate() + timedelta(days=days)
 
     assert load(lambda step: None)
-    assert Decision.objects.exists()
+    assert Decision.records.exists()

@@ -164,7 +164,7 @@ def correct_imported_decision(
     Both entries stay in the ledger, and the latest is shown.
     """
     with chain.write_transaction():
-        decision = Decision.objects.select_for_update().get(pk=decision.pk)
+        decision = Decision.records.select_for_update().get(pk=decision.pk)
         raise_if_errors(validate_correct_imported_decision(decision=decision, by=by))
         replacement = record_imported_decision(
             body=decision.body,
@@ -189,10 +189,10 @@ def validate_correct_imported_decision(*, decision: Decision, by: Person) -> lis
     reasons = permissions.validate_clerk(body=decision.body, by=by)
     if decision.basis != Basis.IMPORTED:
         reasons.append(ErrorDetail("This decision was recorded here, not imported.", code="not_imported"))
-    if Decision.objects.filter(replaces=decision).exists():
+    if Decision.records.filter(replaces=decision).exists():
         message = "This record has already been corrected. Open the record that replaced it."
         reasons.append(ErrorDetail(message, code="already_corrected"))
-    if Decision.objects.confirmed_or_imported().filter(concerns=decision).exists():
+    if Decision.records.confirmed_or_imported().filter(concerns=decision).exists():
         reasons.append(
             ErrorDetail("A later decision refers to this one, so it cannot be changed.", code="later_decision")
         )

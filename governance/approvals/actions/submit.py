@@ -216,7 +216,7 @@ def validate_withdrawal(*, edition: Edition, by: Person, reason: str | None = No
 
 def _validate_not_on_agenda(edition: Edition) -> list[str]:
     """Return errors until the clerk removes the item or its decision is confirmed, regardless of past deferrals."""
-    unconfirmed = Decision.objects.unconfirmed().filter(kind=Decision.Kind.RESOLUTION, submission__isnull=False)
+    unconfirmed = Decision.records.unconfirmed().filter(kind=Decision.Kind.RESOLUTION, submission__isnull=False)
     submissions = Submission.objects.filter(passage__edition=edition, passage__ended_at__isnull=True).filter(
         Q(state__in=ON_AN_AGENDA) | Q(state=SubmissionState.DECIDED, pk__in=unconfirmed.values("submission"))
     )

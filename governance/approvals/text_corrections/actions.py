@@ -83,7 +83,7 @@ def _validate_correctable(current: Pin | None) -> list[str]:
     if snapshots.has_redactions(current):
         message = "This text has a redaction, which a correction could undo. Ask the monitoring officer about it first."
         return [ErrorDetail(message, code="text_redacted")]
-    if Decision.objects.unconfirmed().filter(pin__amends=current).exists():
+    if Decision.records.unconfirmed().filter(pin__amends=current).exists():
         message = "Another change to this text is awaiting confirmation. It must be confirmed first."
         return [ErrorDetail(message, code="change_pending")]
     return []

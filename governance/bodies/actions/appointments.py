@@ -121,7 +121,7 @@ def validate_end_date(dated: Dated, *, on: date) -> list[str]:
                 code="end_before_start",
             )
         ]
-    if isinstance(dated, Terms) and (decided := settled_under(dated).filter(decided_on__gt=on).first()):
+    if isinstance(dated, Terms) and (decided := settled_under(dated).filter(current__decided_on__gt=on).first()):
         return [
             ErrorDetail(
                 f"The {dated.body} has a confirmed decision under these terms dated {format_date(decided.decided_on)}. "

@@ -57,9 +57,9 @@ def has_confirmed_decisions(dated: Terms | Appointment | Membership) -> bool:
 
 
 def settled_under(dated: Terms | Appointment | Membership) -> DecisionQuerySet:
-    settled = Decision.objects.confirmed_or_imported().exclude(basis=Basis.IMPORTED)
-    decided = settled.filter(body=dated.body, decided_on__gte=dated.valid_from)
-    return decided.filter(decided_on__lte=dated.valid_to) if dated.valid_to else decided
+    settled = Decision.records.confirmed_or_imported().exclude(basis=Basis.IMPORTED)
+    decided = settled.filter(body=dated.body, current__decided_on__gte=dated.valid_from)
+    return decided.filter(current__decided_on__lte=dated.valid_to) if dated.valid_to else decided
 
 
 def filter_overlapping(rows: QuerySet, dated: Dated) -> QuerySet:

@@ -26,7 +26,7 @@ def recorded_models() -> list[type[Model]]:
     return [
         get_model(name)
         for name, policy in POLICIES.items()
-        if policy.kept is not Mutability.FREE and name not in _LEDGER_MODELS
+        if policy.kept in (Mutability.APPEND_ONLY, Mutability.LEDGERED) and name not in _LEDGER_MODELS
     ]
 
 
@@ -48,4 +48,5 @@ def write_once_models() -> list[type[Model]]:
 
 def mutable_models() -> list[type[Model]]:
     """Return the models whose rows need a declared actor to be inserted or updated, and cannot be deleted."""
-    return [get_model(name) for name, policy in POLICIES.items() if policy.kept is Mutability.LEDGERED]
+    mutable = (Mutability.LEDGERED, Mutability.DERIVED)
+    return [get_model(name) for name, policy in POLICIES.items() if policy.kept in mutable]

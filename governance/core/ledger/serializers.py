@@ -10,10 +10,11 @@ from functools import cache
 from typing import Any
 
 from django.db import models
+from django.db.models.functions import Coalesce
 
 from governance.core.ledger import registry
 from governance.core.ledger.canonical_json import canonical
-from governance.models import Decision, LedgerEntry, LedgerPayload
+from governance.models import DateCorrection, Decision, LedgerEntry, LedgerPayload
 from governance.models.hiding import reader
 
 VERSION = 1
@@ -56,7 +57,18 @@ def serialize_row(row: models.Model) -> dict[str, Any]:
 @cache
 def _select_values(model: type[models.Model]) -> models.QuerySet[Any, Any]:
     """Return a queryset to filter. It is built once, because building it takes longer than running it."""
-    return model._base_manager.order_by().values(*_columns(model))
+    return _with_corrected_dates(model._base_manager.order_by()).values(*_columns(model))
+
+
+def _with_corrected_dates(rows: models.QuerySet[Any, Any]) -> models.QuerySet[Any, Any]:
+    """A decision's entry has its date and shortfalls as last corrected. The ledger does not rely on derived state."""
+    if rows.model is not Decision:
+        return rows
+    latest = DateCorrection.objects.filter(decision=models.OuterRef("pk")).order_by("-pk")[:1]
+    return rows.annotate(
+        decided_on=Coalesce(models.Subquery(latest.values("decided_on")), "first_decided_on"),
+        shortfalls=Coalesce(models.Subquery(latest.values("shortfalls")), "first_shortfalls"),
+    )
 
 
 def decision_context(row: models.Model) -> dict[str, Any]:
@@ -74,7 +86,7 @@ def serialize_rows(
 ) -> Iterator[tuple[str, dict[str, Any]]]:
     """Yield the subject and values of each row. For a history queryset, pass the original model as `of`."""
     model = of or queryset.model
-    for row in queryset.order_by("pk").values(*_columns(model)).iterator(chunk_size=500):
+    for row in _with_corrected_dates(queryset).order_by("pk").values(*_columns(model)).iterator(chunk_size=500):
         yield f"{model._meta.model_name}:{row[model._meta.pk.attname]}", _serialize(model, row)
 
 
@@ -94,7 +106,7 @@ def changed_columns(now: dict[str, Any], then: dict[str, Any]) -> list[str]:
 
 
 def _columns(model: type[models.Model]) -> list[str]:
-    return [field.attname for field in model._meta.concrete_fields]
+    return [field.column for field in model._meta.concrete_fields]
 
 
 def _serialize(model: type[models.Model], row: dict[str, Any]) -> dict[str, Any]:

@@ -90,7 +90,7 @@ def _grounds() -> dict[str, str]:
 
 
 def _unpublished_subjects() -> Iterator[str]:
-    for pk, condition, redated in Decision.objects.unpublished().values_list("pk", "conditions", "date_corrections"):
+    for pk, condition, redated in Decision.records.unpublished().values_list("pk", "conditions", "date_corrections"):
         yield f"decision:{pk}"
         if condition:
             yield f"condition:{condition}"
@@ -104,7 +104,7 @@ def _unpublished_subjects() -> Iterator[str]:
 
 def meetings_with_public_record() -> QuerySet[Meeting]:
     """Return the meetings with a published decision or published minutes. Either makes their attendance public."""
-    decisions = Decision.objects.published().filter(agenda_item__meeting=OuterRef("pk"))
+    decisions = Decision.records.published().filter(agenda_item__meeting=OuterRef("pk"))
     minutes = Minutes.objects.filter(meeting=OuterRef("pk"), is_unpublished=False)
     return Meeting.objects.filter(Exists(minutes) | Exists(decisions))
 
@@ -298,7 +298,7 @@ def _private_texts() -> Iterator[tuple[QuerySet, str]]:
 def _amended_in_private(model: type[Model], pin: str) -> QuerySet:
     """Return the amended texts of editions considered in private, unless the amended text was decided on in public."""
     filters = {f"{pin}submissions": None, f"{pin}edition__passages__submissions__access__in": CLOSED}
-    in_public = {f"{pin}decisions__in": Decision.objects.open().exclude_replaced()}
+    in_public = {f"{pin}decisions__in": Decision.records.open().exclude_replaced()}
     return model._default_manager.filter(**filters).exclude(**in_public)
 
 
@@ -308,7 +308,7 @@ def _submitted_only_in_private(model: type[Model]) -> QuerySet:
     access_of = f"{submissions}__access"
     closed = model._default_manager.filter(**{f"{access_of}__in": CLOSED}).exclude(**{access_of: Access.OPEN})
     if decisions:
-        in_public = Decision.objects.open().exclude_replaced().filter(**{decisions: OuterRef("pk")})
+        in_public = Decision.records.open().exclude_replaced().filter(**{decisions: OuterRef("pk")})
         closed = closed.exclude(Exists(in_public))
     if model is Document:
         return closed.exclude(pk__in=_public_editions().values("document"))
@@ -322,7 +322,7 @@ def _public_editions() -> QuerySet[Edition]:
     without being submitted stays unknown.
     """
     decided = (
-        Decision.objects.open()
+        Decision.records.open()
         .exclude_replaced()
         .filter(submission__isnull=False)
         .values("submission__passage__edition")

@@ -73,7 +73,7 @@ def find_current_version(row: models.Model) -> str:
     """Return the subject of the version that has taken this one's place, or "" if there is none."""
     later = versions_of(subject_of(row)).later
     if isinstance(row, Pin):  # its last snapshot may be a correction that nobody accepted
-        is_approved = models.Q(decisions__in=Decision.objects.still_valid().filter(outcome__in=GRANTING))
+        is_approved = models.Q(decisions__in=Decision.records.still_valid().filter(outcome__in=GRANTING))
         is_corrected = models.Q(correction__state=TextCorrection.State.ACCEPTED)
         accepted = set(map(subject_of, row.edition.pins.filter(is_approved | is_corrected)))
         later = [version for version in later if version in accepted]
@@ -256,6 +256,6 @@ def send_changed_signals(subject: models.Model) -> None:
     )
     if KINDS[str(subject._meta.model_name)].is_copied:  # any snapshot may show it in a live block
         repeats |= models.Q(pin__isnull=False)
-    decisions = Decision.objects.all() if isinstance(subject, Membership) else Decision.objects.filter(repeats)
+    decisions = Decision.records.all() if isinstance(subject, Membership) else Decision.records.filter(repeats)
     for pk in sorted(set(decisions.values_list("pk", flat=True))):
         record_changed.send(sender=Decision, pk=pk)

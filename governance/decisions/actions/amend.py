@@ -65,7 +65,7 @@ def validate_meeting_amendment(*, agenda_item: AgendaItem, by: Person) -> list[s
                 code="amendment_not_allowed",
             )
         )
-    if Decision.objects.confirmed_or_imported().filter(agenda_item=agenda_item).exists():
+    if Decision.records.confirmed_or_imported().filter(agenda_item=agenda_item).exists():
         errors.append(
             ErrorDetail(
                 "The text cannot be amended because the decision on this item has been confirmed.",
@@ -113,7 +113,7 @@ def _validate_amendable(decision: Decision) -> list[str]:
     if decision.submission is None:
         return [_NO_TEXT]
     errors: list[str] = []
-    if not Decision.objects.still_valid().filter(pk=decision.pk).exists():
+    if not Decision.records.still_valid().filter(pk=decision.pk).exists():
         errors.append(
             ErrorDetail(
                 "That decision has not been confirmed or is no longer in effect.", code="decision_not_in_effect"

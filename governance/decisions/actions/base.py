@@ -165,7 +165,7 @@ def validate_replacement(decision: Decision | None, *, by: Person) -> list[str]:
     if decision is None:
         return []
     errors: list[str] = []
-    if replacement := Decision.objects.filter(replaces=decision).first():
+    if replacement := Decision.records.filter(replaces=decision).first():
         errors += validate_is_latest(replacement, decision)
     if decision.is_settled:
         errors.append(
@@ -239,7 +239,7 @@ def _find_reconsidered_decision(submission: Submission | None) -> Decision | Non
     """
     if submission is None:
         return None
-    sent_back = Decision.objects.filter(
+    sent_back = Decision.records.filter(
         submission__passage__in=approval_status.get_continuous_passages(submission.passage),
         submission__stage=submission.stage,
         call_ins__state=CallInState.REFERRED_BACK,

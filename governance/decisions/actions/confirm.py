@@ -19,6 +19,7 @@ from governance.decisions.actions import ask_chair, meeting_dates
 from governance.decisions.actions import base as decision_base
 from governance.decisions.conditions import text_changes
 from governance.decisions.conditions.actions import send_changes
+from governance.decisions.selectors import get_outdated_rescissions
 from governance.documents import amendments
 from governance.documents.actions import snapshots
 from governance.exceptions import raise_if_errors
@@ -32,6 +33,7 @@ from governance.models import (
     Person,
     Terms,
 )
+from governance.models.decisions.decision import Status
 from governance.rules import (
     separation_of_duties,
 )
@@ -52,7 +54,7 @@ CONFLICTS = {
 def confirm_decision(*, decision: Decision, by: Person) -> Confirmation:
     """Confirm a decision as the signed-in chair, or as the person who took it between meetings."""
     with chain.write_transaction():
-        decision = Decision.objects.select_for_update().get(pk=decision.pk)
+        decision = Decision.records.select_for_update().get(pk=decision.pk)
         raise_if_errors(validate_confirmation(decision=decision, by=by))
         return save_confirmation(decision=decision, manner=Terms.Confirming.CHAIR, by=by)
 
@@ -68,7 +70,7 @@ def _validate_chair_confirmation(decision: Decision, by: Person) -> list[str]:
 def confirm_against_sheet(*, decision: Decision, sheet: KeptFile, by: Person) -> Confirmation:
     """Confirm a decision as a second officer who has checked the signed sheet, which is stored with it."""
     with chain.write_transaction():
-        decision = Decision.objects.select_for_update().get(pk=decision.pk)
+        decision = Decision.records.select_for_update().get(pk=decision.pk)
         raise_if_errors(validate_sheet_confirmation(decision=decision, by=by, sheet=sheet))
         return save_confirmation(decision=decision, manner=Terms.Confirming.SHEET, by=by, sheet=sheet)
 
@@ -95,7 +97,7 @@ def send_link(*, decision: Decision, person: Person, by: Person) -> Confirmation
     The code appears only in the email body, because logs and mail scanners read URLs.
     """
     with chain.write_transaction():
-        decision = Decision.objects.select_for_update().get(pk=decision.pk)
+        decision = Decision.records.select_for_update().get(pk=decision.pk)
         raise_if_errors(validate_send_link(decision=decision, by=by, person=person))
         ask_chair.end_links(
             links=sign_off.get_live_links(decision).filter(Q(person=person) | Q(decision=decision)), by=by
@@ -136,9 +138,9 @@ def confirm_by_link(*, link: ConfirmationLink, by: Person, decision: Decision | 
     """
     with chain.write_transaction():
         link = ConfirmationLink.objects.select_for_update().get(pk=link.pk)
-        decision = Decision.objects.select_for_update().get(pk=decision.pk if decision else link.decision_id)
+        decision = Decision.records.select_for_update().get(pk=decision.pk if decision else link.decision_id)
         raise_if_errors(validate_link_confirmation(link=link, by=by, decision=decision))
-        others = Decision.objects.unconfirmed().filter(pk__in=sign_off.get_entries(decision)).exclude(pk=decision.pk)
+        others = Decision.records.unconfirmed().filter(pk__in=sign_off.get_entries(decision)).exclude(pk=decision.pk)
         is_last = all(sign_off.has_conflict(by, other) for other in others)
         if is_last and not sign_off.count_unrecorded(decision.agenda_item):
             for finished in sign_off.get_live_links(decision).filter(person=by):
@@ -271,12 +273,12 @@ def _validate_confirmable(decision: Decision, by: Person) -> list[str]:
         message = "This decision was imported from an earlier record and does not need to be confirmed."
         return [ErrorDetail(message, code="imported_decision")]
     errors: list[str] = []
-    if Decision.objects.filter(replaces=decision).exists():
+    if Decision.records.filter(replaces=decision).exists():
         errors.append(
             ErrorDetail("This decision has been corrected. Confirm the new record.", code="decision_re_recorded")
         )
     is_rescission = decision.kind == Decision.Kind.RESCISSION
-    if is_rescission and Decision.objects.rescinding_what_was_corrected().filter(pk=decision.pk).exists():
+    if is_rescission and get_outdated_rescissions().contains(decision):
         errors.append(
             ErrorDetail(
                 "The minutes of the earlier decision have since been corrected. The clerk must correct this "
@@ -284,7 +286,7 @@ def _validate_confirmable(decision: Decision, by: Person) -> list[str]:
                 code="rescinded_decision_corrected",
             )
         )
-    elif _has_lost_basis(decision):
+    elif Decision.records.filter(pk=decision.pk, current__status=Status.MOOT).exists():
         errors.append(
             ErrorDetail(
                 "The earlier decision has since been rescinded, corrected or referred back, so there is nothing to "
@@ -321,12 +323,6 @@ def _validate_confirmable(decision: Decision, by: Person) -> list[str]:
         + _validate_attendance_unchanged(decision)
         + separation_of_duties.validate_duty(by, duty=Override.Duty.CONFIRM, pin=text, item=item)
     )
-
-
-def _has_lost_basis(decision: Decision) -> bool:
-    if decision.concerns_id is None or decision.is_settled:
-        return False
-    return Decision.objects.moot().filter(pk=decision.pk).exists()
 
 
 def _revalidate_decision(decision: Decision) -> list[str]:

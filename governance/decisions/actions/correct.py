@@ -56,7 +56,7 @@ def correct_decision(
     for an unconfirmed decision between meetings.
     """
     with chain.write_transaction():
-        decision = Decision.objects.select_for_update().get(pk=decision.pk)
+        decision = Decision.records.select_for_update().get(pk=decision.pk)
         raise_if_errors(validate_correct_decision(decision=decision, by=by) + corrections.validate_reason(reason))
         resolution = replace(get_resolution(decision), correction_reason=reason.strip(), **changes)
         if decision.is_settled:
@@ -214,7 +214,7 @@ def _validate_recorder(decision: Decision, by: Person) -> list[str]:
 
 
 def _validate_still_correctable(decision: Decision) -> list[str]:
-    if decision.is_mistake or not Decision.objects.still_valid().contains(decision):
+    if decision.is_mistake or not Decision.records.still_valid().contains(decision):
         message = "This record has since been corrected, rescinded, voided or referred back."
         return [ErrorDetail(message, code="earlier_decision_superseded")]
     if find_unconfirmed_correction(decision):
@@ -287,11 +287,11 @@ def _validate_date_order(wrong: Decision, day: date) -> list[str]:
         return [ErrorDetail(message, code="before_earlier_decision")]
     versions = wrong.correction_chain
     dependent = (
-        Decision.objects.exclude_replaced()
+        Decision.records.exclude_replaced()
         .exclude_voided()
         .filter(Q(concerns__in=versions) | Q(authorised_by__in=versions))
     )
-    if later := dependent.exclude(kind=Decision.Kind.CORRECTION).filter(decided_on__lt=day).last():
+    if later := dependent.exclude(kind=Decision.Kind.CORRECTION).filter(current__decided_on__lt=day).last():
         message = f"The date cannot be after a decision that relies on this one, on {later.date_text}."
         return [ErrorDetail(message, code="after_later_decision")]
     return []

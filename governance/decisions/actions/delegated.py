@@ -111,7 +111,7 @@ def void_decision(*, replaces: Decision, reason: str, by: Person) -> Decision:
     have confirmed the original confirms this record.
     """
     with chain.write_transaction():
-        replaces = Decision.objects.select_for_update().get(pk=replaces.pk)
+        replaces = Decision.records.select_for_update().get(pk=replaces.pk)
         raise_if_errors(validate_void(replaces=replaces, by=by) + validate_reason(reason))
         is_private = replaces.access in CLOSED
         decision = Decision(
@@ -249,14 +249,14 @@ def _get_default_title(submission: Submission | None, resolution: Resolution) ->
 
 def _validate_not_duplicate(body: Body, title: str, resolution: Resolution, mandate: Mandate) -> list[str]:
     """Reject a repeated submission. The snapshot is compared because two corrections can share their wording."""
-    same = Decision.objects.latest_versions().filter(
+    same = Decision.records.latest_versions().filter(
         body=body,
         basis__in=OUTSIDE_A_MEETING,
         kind=resolution.kind,
         outcome=resolution.outcome,
         title=title,
         wording=resolution.wording,
-        decided_on=resolution.decided_on,
+        current__decided_on=resolution.decided_on,
         decided_by=mandate.decided_by,
         concerns=resolution.concerns,
         pin=resolution.amended,

@@ -150,7 +150,7 @@ def _validate_not_approved(item: AgendaItem, person: Person, duty: Override.Duty
 
 def _validate_still_needed(item: AgendaItem, duty: Override.Duty) -> list[str]:
     """Reject an override after confirmation: the page would wrongly say that one person had both roles."""
-    decision = Decision.objects.exclude_replaced().filter(agenda_item=item).first()
+    decision = Decision.records.exclude_replaced().filter(agenda_item=item).first()
     if duty == Override.Duty.DISCHARGE or decision is None or not decision.is_settled:
         return []
     return [

@@ -176,7 +176,7 @@ def _validate_subject(body: Body, title: str, day: date) -> list[str]:
             "That draft is waiting for this decision. Record it from the draft’s page, so that the draft moves on."
         )
         return [ErrorDetail(message, code="draft_is_waiting")]
-    if body.decisions.still_valid().filter(title__iexact=title, decided_on=day).exists():
+    if body.decisions.still_valid().filter(title__iexact=title, current__decided_on=day).exists():
         return [ErrorDetail("This decision has already been recorded.", code="already_recorded")]
     return []
 

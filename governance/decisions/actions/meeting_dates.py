@@ -62,7 +62,7 @@ def apply_corrected_date(*, decision: Decision, by: Person) -> None:
     if decision.agenda_item_id or day is None or day == decision.original.decided_on:
         return
     # A sign-off reaches its edition through the decision that set the condition.
-    editions = _get_editions(Decision.objects.filter(Q(pk=decision.pk) | Q(later=decision.original)))
+    editions = _get_editions(Decision.records.filter(Q(pk=decision.pk) | Q(later=decision.original)))
     old_starts = {edition: _calculate_start(edition) for edition in editions}
     for version in decision.correction_chain[1:]:
         raise_if_errors(validate_decision_date(version, day))
@@ -105,12 +105,14 @@ def validate_meeting_correction(
 def _validate_order(meeting: Meeting, day: date) -> list[str]:
     """Refuse to move past a related decision. A pair already out of order is ignored, so that it can be corrected."""
     old_day = attendance.day_of(meeting)
-    others = Decision.objects.exclude_replaced().exclude_voided().exclude(agenda_item__meeting=meeting)
+    others = Decision.records.exclude_replaced().exclude_voided().exclude(agenda_item__meeting=meeting)
     for decision in get_dated_decisions(meeting).exclude_voided():
         comes_before, comes_after = _build_order_filters(decision)
-        if earlier := others.filter(comes_before, decided_on__gt=day, decided_on__lte=old_day).first():
+        if earlier := others.filter(
+            comes_before, current__decided_on__gt=day, current__decided_on__lte=old_day
+        ).first():
             return [ErrorDetail(_describe_order("before", earlier), code="before_earlier_decision")]
-        if later := others.filter(comes_after, decided_on__lt=day, decided_on__gte=old_day).last():
+        if later := others.filter(comes_after, current__decided_on__lt=day, current__decided_on__gte=old_day).last():
             return [ErrorDetail(_describe_order("after", later), code="after_later_decision")]
     return []
 
@@ -137,14 +139,14 @@ def _describe_order(position: str, other: Decision) -> str:
 
 def get_dated_decisions(meeting: Meeting) -> DecisionQuerySet:
     """Return the decisions that take their date from the meeting. An imported one may have a date of its own."""
-    decisions = Decision.objects.exclude_replaced().filter(agenda_item__meeting=meeting)
-    return decisions.filter(decided_on=attendance.day_of(meeting)).order_by("pk")
+    decisions = Decision.records.exclude_replaced().filter(agenda_item__meeting=meeting)
+    return decisions.filter(current__decided_on=attendance.day_of(meeting)).order_by("pk")
 
 
 def get_dated_editions(meeting: Meeting) -> QuerySet[Edition]:
     """Return the editions whose effective date can depend on the meeting's decisions, call-ins or sign-offs."""
     signed_off = Q(later__kind=Decision.Kind.DISCHARGE, later__agenda_item__meeting=meeting)
-    decisions = Decision.objects.filter(Q(agenda_item__meeting=meeting) | Q(call_ins__heard_at=meeting) | signed_off)
+    decisions = Decision.records.filter(Q(agenda_item__meeting=meeting) | Q(call_ins__heard_at=meeting) | signed_off)
     return _get_editions(decisions)
 
 
@@ -191,7 +193,7 @@ def validate_decision_date(decision: Decision, day: date) -> list[str]:
 def _redate_decision(decision: Decision, day: date, old_shortfalls: list[str], *, by: Person) -> None:
     """Append the decision's new date. Its shortfalls stay as recorded unless the correction itself changes them."""
     is_same_day = decision.decided_on == day
-    decision.decided_on = day
+    decision.current.decided_on = day
     found = shortfalls.find_for_decision(decision)
     if found == old_shortfalls:
         found = decision.shortfalls

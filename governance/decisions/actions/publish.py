@@ -22,7 +22,7 @@ def publish_notice(*, decision: Decision, by: Person, published_on: date | None 
     `published_on` is the day on which a body that keeps its own record published it.
     """
     with chain.write_transaction():
-        decision = Decision.objects.select_for_update().get(pk=decision.pk)
+        decision = Decision.records.select_for_update().get(pk=decision.pk)
         raise_if_errors(validate_publication(decision=decision, by=by))
         return _save_notice(decision, published_on, by=by)
 
@@ -65,7 +65,7 @@ def validate_publication(*, decision: Decision, by: Person) -> list[str]:
     if decision.is_direct_correction and effective_dates.granted_by(decision) != decision:
         message = "This correction shares the notice of the record that it corrects."
         errors.append(ErrorDetail(message, code="decision_is_correction"))
-    if Decision.objects.filter(replaces=decision).exists():
+    if Decision.records.filter(replaces=decision).exists():
         errors.append(
             ErrorDetail("This decision has been corrected. Publish the new record.", code="decision_re_recorded")
         )

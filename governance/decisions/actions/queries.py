@@ -20,7 +20,7 @@ def query_decisions(*, texts: Mapping[Decision, str], by: Person, link: Confirma
             link = ConfirmationLink.objects.get(pk=link.pk)
         queried = []
         for shown, text in texts.items():
-            decision = Decision.objects.get(pk=shown.pk)
+            decision = Decision.records.get(pk=shown.pk)
             raise_if_errors(confirm.validate_chair_response(decision=decision, by=by, link=link) + _validate_text(text))
             is_repeat = decision.queries.filter(raised_by=by, text=text, replied_at=None).exists()
             if not is_repeat:

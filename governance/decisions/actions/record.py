@@ -274,7 +274,7 @@ def _validate_meeting_held(item: AgendaItem) -> list[str]:
 
 def _validate_not_recorded(item: AgendaItem, *, by: Person, replaces: Decision | None) -> list[str]:
     """Allow one decision per item. The recorder can replace it until it is confirmed."""
-    last = Decision.objects.exclude_replaced().filter(agenda_item=item).first()
+    last = Decision.records.exclude_replaced().filter(agenda_item=item).first()
     if last is None:
         if replaces is None:
             return []

@@ -34,7 +34,7 @@ def recount_decisions(*, meeting: Meeting, by: Person) -> Recount:
     """Update each unconfirmed decision whose quorum and votes still hold. Call it after the last change."""
     with chain.write_transaction():
         raise_if_errors(validate_clerk(body=meeting.body, by=by))
-        unconfirmed = Decision.objects.unconfirmed().filter(agenda_item__meeting=meeting)
+        unconfirmed = Decision.records.unconfirmed().filter(agenda_item__meeting=meeting)
         decisions = attendance_changes.list_outdated(list(unconfirmed))
         outdated = {decision.agenda_item_id: decision for decision in decisions}
         result = Recount()

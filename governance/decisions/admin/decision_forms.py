@@ -111,7 +111,7 @@ class DecisionForm(TextLimitsMixin, forms.Form):
     )
     kind = forms.ChoiceField(choices=Decision.Kind, required=False, label="Type of decision")
     concerns = DecisionChoiceField(
-        Decision.objects.none(),
+        Decision.records.none(),
         required=False,
         label="Earlier decision being rescinded, corrected or reconsidered",
         help_text="To rescind a decision, enter the outcome of the motion to rescind. To correct the minutes, enter "
@@ -194,7 +194,7 @@ class DecisionForm(TextLimitsMixin, forms.Form):
 
 def _earlier_decisions(body: Body, replaces: Decision | None) -> QuerySet[Decision]:
     """Return the decisions that the body can rescind, correct, or reconsider after a call-in."""
-    eligible = Q(pk__in=Decision.objects.still_valid().values("pk")) | Q(
+    eligible = Q(pk__in=Decision.records.still_valid().values("pk")) | Q(
         pk__in=effective_dates.awaiting_reconsideration(body, replaces=replaces).values("pk")
     )
     voided = Q(kind=Decision.Kind.RESOLUTION, outcome=Outcome.ENTERED_BY_MISTAKE)

@@ -29,7 +29,7 @@ from governance.models import (
     Person,
     Submission,
 )
-from governance.models.decisions.decision import OUTSIDE_A_MEETING, LaterStatus
+from governance.models.decisions.decision import OUTSIDE_A_MEETING, Status
 from governance.rules import effective_dates, resolutions
 from governance.states import GRANTING, Outcome, SubmissionState
 from governance.ui.base import get_current_person
@@ -193,7 +193,7 @@ class BetweenMeetingsForm(ConditionsMixin):
         max_length=255, required=False, label="Or another subject", help_text="A short title for the decision."
     )
     concerns = DecisionChoiceField(
-        Decision.objects.none(),
+        Decision.records.none(),
         required=False,
         label="Decision being reconsidered",
         empty_label="None",
@@ -215,7 +215,7 @@ class BetweenMeetingsForm(ConditionsMixin):
     abstentions = _build_vote_field("Written abstentions")
     decided_on = forms.DateField(widget=DayInput(), label="Date of decision")
     authorised_by = DecisionChoiceField(
-        Decision.objects.none(),
+        Decision.records.none(),
         required=False,
         label="Delegating resolution",
         help_text="The resolution that delegated this decision.",
@@ -270,8 +270,8 @@ class BetweenMeetingsForm(ConditionsMixin):
             for name in WRITTEN_VOTE_FIELDS:
                 del self.fields[name]
         # A rescinded delegation was still valid until it was rescinded.
-        resolved = Decision.objects.confirmed_or_imported().with_later_status().filter(body=about, outcome__in=GRANTING)
-        delegations = resolved.exclude(delegates="").filter(later_status__in=["", LaterStatus.RESCINDED])
+        resolved = Decision.records.confirmed_or_imported().filter(body=about, outcome__in=GRANTING)
+        delegations = resolved.exclude(delegates="").filter(current__status__in=[Status.CURRENT, Status.RESCINDED])
         set_queryset(self, "authorised_by", delegations.select_related("agenda_item"))
 
     def clean(self) -> dict[str, Any]:

@@ -5,7 +5,8 @@ from collections.abc import Iterator
 from django.utils import timezone
 
 from governance.decisions.actions import duty_overrides
-from governance.models import Body, Decision, Person
+from governance.decisions.selectors import get_outdated_rescissions
+from governance.models import Body, Person
 from governance.ui.home_tasks import Officer, Task
 
 
@@ -27,7 +28,7 @@ def override_tasks(person: Person) -> Iterator[Task]:
 
 def rescission_tasks(bodies: list[Body]) -> Iterator[Task]:
     """Find unconfirmed rescissions whose target decision has since been corrected."""
-    rescissions = Decision.objects.rescinding_what_was_corrected().filter(body__in=bodies)
+    rescissions = get_outdated_rescissions().filter(body__in=bodies)
     for decision in rescissions:
         title = "Correct the rescission"
         context = f"The decision that it rescinds was corrected: {decision.title}"

@@ -32,7 +32,7 @@ from governance.ui.record_urls import get_detail_url
 @cache_lookups()
 def detail(request: HttpRequest, pk: int) -> HttpResponse:
     """Show a decision with its later status and available actions."""
-    decision = get_object_or_404(Decision.objects.select_related("body", "agenda_item__meeting"), pk=pk)
+    decision = get_object_or_404(Decision.records.select_related("body", "agenda_item__meeting"), pk=pk)
     decision.body.load_terms()
     if decision.agenda_item:
         decision.agenda_item.meeting.body = decision.body

@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from django.db.models import QuerySet
+from django.db.models import F, QuerySet
 from django.http import HttpRequest
 from django.utils import timezone
 from django.utils.text import capfirst
@@ -46,14 +46,15 @@ class DecisionViewSet(LedgerViewSet):
     search_fields = ["title", "wording", "minute_number"]
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Decision]:
-        decisions = Decision.objects.exclude_text_corrections().with_later_status()
+        decisions = Decision.records.exclude_text_corrections()
+        decisions = decisions.alias(decided_on=F("current__decided_on"))  # to filter and sort by
         return decisions.select_related("body", "confirmation", "replaced_by").order_by("-decided_on", "-pk")
 
     def get_list_queryset(self, request: HttpRequest) -> QuerySet[Decision]:
         """Export only the latest version of each decision, so that a spreadsheet counts none twice."""
         decisions = self.get_queryset(request)
         if "export" in request.GET:
-            return decisions.filter(pk__in=Decision.objects.latest_versions())
+            return decisions.filter(pk__in=Decision.records.latest_versions())
         return decisions
 
     def get_export_filename(self) -> str:

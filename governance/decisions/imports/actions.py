@@ -221,8 +221,8 @@ def _save_row(row: Row, *, by: Actor) -> bool:
     title = normalise_text(row.title)
     # Earlier imports stored the title, source and minute number exactly as they were typed.
     existing = (
-        Decision.objects.exclude_replaced()
-        .filter(basis=Basis.IMPORTED, body=row.body, decided_on=row.decided_on)
+        Decision.records.exclude_replaced()
+        .filter(basis=Basis.IMPORTED, body=row.body, current__decided_on=row.decided_on)
         .filter(source__in=[row.source, row.source_label or row.source])
         .alias(plain_title=Replace("title", Value(NO_BREAK_SPACE), Value(" ")))
         .filter(plain_title__in=[title, unicodedata.normalize("NFD", title)])

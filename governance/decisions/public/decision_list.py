@@ -10,7 +10,7 @@ from django.db.models import Exists, OuterRef, Q
 from django.utils.http import urlencode
 
 from governance.models import Body, Decision, Override
-from governance.models.decisions.decision import DecisionQuerySet
+from governance.models.decisions.decision import LATEST_FIRST, DecisionQuerySet
 from governance.rules import exempt_information
 from governance.states import Outcome
 from governance.ui.public import selectors as public_selectors
@@ -78,7 +78,7 @@ def build_page(params: Mapping[str, str]) -> RegisterPage:
     # The two lists share one page number.
     shown = Paginator(range(max(len(matches.public), len(matches.in_part))), PAGE_SIZE).get_page(params.get("page", 1))
     rows = slice((shown.number - 1) * PAGE_SIZE, shown.number * PAGE_SIZE)
-    in_part = Decision.objects.open_in_part().filter(pk__in=matches.in_part[rows]) if matches.in_part else ()
+    in_part = Decision.records.open_in_part().filter(pk__in=matches.in_part[rows]) if matches.in_part else ()
     return RegisterPage(
         decisions=tuple(public_decisions().filter(pk__in=matches.public[rows])),
         total=len(matches.public),
@@ -100,7 +100,7 @@ def filter_public(params: Mapping[str, str]) -> DecisionQuerySet:
 
 def filter_partly_public(params: Mapping[str, str]) -> DecisionQuerySet:
     """Return the private decisions that have a public part and match the filters in `params`."""
-    return _apply_filters(Decision.objects.open_in_part().latest_versions().by_original_date(), params)
+    return _apply_filters(Decision.records.open_in_part().latest_versions().order_by(*LATEST_FIRST), params)
 
 
 @cache_as_public
@@ -109,7 +109,7 @@ def _find_matches(**chosen: str) -> _Matches:
     return _Matches(
         public=public,
         in_part=tuple(filter_partly_public(chosen).values_list("pk", flat=True)),
-        made=Decision.objects.filter(pk__in=public).exclude_voided().count(),
+        made=Decision.records.filter(pk__in=public).exclude_voided().count(),
     )
 
 
@@ -133,16 +133,16 @@ def _are_known(chosen: Mapping[str, str], choices: Choices) -> bool:
 @cache_as_public
 def _choices() -> Choices:
     matches = _find_matches(**_selected_filters({}))
-    everything = Decision.objects.filter(pk__in=matches.public + matches.in_part).annotate(has_override=_has_override())
-    columns = ("body", "outcome", "original_date", "date_stated", "has_override")
-    rows = list(everything.by_original_date().order_by().values(*columns).distinct())
+    everything = Decision.records.filter(pk__in=matches.public + matches.in_part).annotate(has_override=_has_override())
+    columns = ("body", "outcome", "current__original_date", "date_stated", "has_override")
+    rows = list(everything.order_by().values(*columns).distinct())
     bodies = Body.objects.filter(pk__in={row["body"] for row in rows}).order_by("name")
     outcomes = {row["outcome"] for row in rows}
     has_override = any(row["has_override"] for row in rows)
     return {
         "body": tuple(Choice(body.slug, body.name) for body in bodies),
         "outcome": tuple(Choice(outcome.value, outcome.label) for outcome in Outcome if outcome in outcomes),
-        "year": _years({str(row["original_date"] or row["date_stated"]) for row in rows}),
+        "year": _years({str(row["current__original_date"] or row["date_stated"]) for row in rows}),
         "duties": (Choice(TWO_DUTIES, "One person held two roles"),) if has_override else (),
     }
 
@@ -160,8 +160,10 @@ def _apply_filter(decisions: DecisionQuerySet, name: str, value: str) -> Decisio
         case "duties", _:
             return decisions.filter(_has_override())
         case _, "not-stated":
-            return decisions.filter(original_date=None).exclude(date_stated__regex=_YEAR_PATTERN)
-    return decisions.filter(Q(original_date__year=int(value)) | Q(original_date=None, date_stated__contains=value))
+            return decisions.filter(current__original_date=None).exclude(date_stated__regex=_YEAR_PATTERN)
+    return decisions.filter(
+        Q(current__original_date__year=int(value)) | Q(current__original_date=None, date_stated__contains=value)
+    )
 
 
 def _years(dates: set[str]) -> tuple[Choice, ...]:

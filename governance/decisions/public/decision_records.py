@@ -211,7 +211,7 @@ def _later_events(decision: Decision, reading: PublicAccess | None) -> list[str]
     if decision.submission is None or reading is None or not decision.is_settled:
         return events
     later = (
-        Decision.objects.open()
+        Decision.records.open()
         .latest_versions()
         .exclude_voided()
         .filter(submission__passage=decision.submission.passage_id, submission__stage__gt=decision.submission.stage)

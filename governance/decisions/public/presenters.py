@@ -7,7 +7,7 @@ from enum import Enum
 from functools import cache
 from typing import Any
 
-from django.db.models import CharField, Exists, OuterRef, Subquery, Value
+from django.db.models import CharField, OuterRef, Subquery, Value
 from django.db.models.functions import Cast, Concat
 from django.utils import timezone
 
@@ -170,13 +170,12 @@ def _get_page_queryset() -> DecisionQuerySet:
     date_corrections = DateCorrection.objects.filter(decision=OuterRef("pk"), was_public=True).order_by("-pk")
     related = ("body", "pin", "submission__passage__edition__document", "confirmation", "agenda_item__meeting")
     return (
-        Decision.objects.open()
+        Decision.records.open()
         .exclude_replaced()
         .select_related(*related)
         .annotate(
             record_hash=Subquery(entries.values("hash")[:1]),
             redated_at=Subquery(date_corrections.values("corrected_at")[:1]),
-            is_still_valid=Exists(Decision.objects.still_valid().filter(pk=OuterRef("pk"))),
         )
     )
 
@@ -226,8 +225,7 @@ def build_page(decision: Decision) -> DecisionPage:
     others = _list_other_version_ids(decision) if outline is None or outline.snapshot_count > 1 else []
     interests, considered = _load_item_details(item_id, today) if item_id else ((), ())
     rows = _load_related_rows(effective_dates.granted_by(decision).pk, decision.agenda_item_id)
-    holds = getattr(decision, "is_still_valid", None)
-    aftermath = follow_up.for_decision(decision, rows=rows, holds=holds)
+    aftermath = follow_up.for_decision(decision, rows=rows)
     changed = [
         condition
         for condition in aftermath.conditions
@@ -338,7 +336,7 @@ def _list_other_version_ids(decision: Decision) -> list[int]:
     """Return the edition's other versions that the body decided on, in public or not. Usually there are none."""
     if decision.pin is None:
         return []
-    of_edition = Decision.objects.filter(body=decision.body_id, pin__edition=decision.pin.edition_id)
+    of_edition = Decision.records.filter(body=decision.body_id, pin__edition=decision.pin.edition_id)
     return list(of_edition.exclude(pin=decision.pin).values_list("pin", flat=True))
 
 
@@ -357,7 +355,7 @@ def _next_on_later_version(decision: Decision) -> Decision | None:
 
 
 def _decisions_on_other_versions(decision: Decision) -> DecisionQuerySet:
-    return Decision.objects.open().confirmed_or_imported().filter(body=decision.body).exclude(pin=decision.pin)
+    return Decision.records.open().confirmed_or_imported().filter(body=decision.body).exclude(pin=decision.pin)
 
 
 def build_verifiable_record(

@@ -178,13 +178,13 @@ def _is_count(text: str) -> bool:
 
 
 def _get_partly_public(pk: int) -> Decision | None:
-    return Decision.objects.open_in_part().filter(pk=pk).first()
+    return Decision.records.open_in_part().filter(pk=pk).first()
 
 
 def _get_replacement(pk: int) -> Decision | None:
     """Return the latest replacement of a published decision, if it has a public page."""
-    first = last = Decision.objects.published().filter(pk=pk).first()
-    while replacement := last and Decision.objects.filter(replaces=last).first():
+    first = last = Decision.records.published().filter(pk=pk).first()
+    while replacement := last and Decision.records.filter(replaces=last).first():
         last = replacement
     return last if last and last != first and last.has_public_page else None
 

@@ -1,4 +1,4 @@
-"""Ledger maintenance: verify, export, tables, checkpoint, cosign and key."""
+"""Ledger maintenance: verify, rebuild, export, tables, checkpoint, cosign and key."""
 
 import sys
 from functools import partial
@@ -13,7 +13,8 @@ from tqdm import tqdm
 
 from governance import verify
 from governance.audit import integrity
-from governance.core.ledger import chain, checkpoints, signing_keys, triggers
+from governance.core.ledger import actors, chain, checkpoints, signing_keys, triggers
+from governance.decisions.actions.state import rebuild_states
 from signpost.background.mail import DirectEmailBackend
 from signpost.inputs import bounded_readers, limits
 from signpost.inputs.limits import LimitError
@@ -33,6 +34,7 @@ class Command(BaseCommand):
             "verify", help="Check the hash chain, every recorded row and every stored file."
         )
         verify_parser.add_argument("--quiet", action="store_true", help="Print nothing if the check passes.")
+        actions.add_parser("rebuild", help="Work out each decision's state again from its records.")
         export = actions.add_parser("export", help="Export as JSON Lines, for python -m governance.verify.")
         export.add_argument("file", type=Path)
         actions.add_parser("tables", help="List the append-only tables and whether their triggers are intact.")
@@ -71,6 +73,11 @@ class Command(BaseCommand):
         differing = f", pages that differ: {len(report.differences)}" if report.differences else ""
         self.stdout.write(f"{report.entries} entries, {status}{differing}. Head {report.head}")
         return 0 if report.is_whole else 1
+
+    def rebuild(self, **options: Any) -> int:
+        count = rebuild_states(by=actors.Command("ledger"))
+        self.stdout.write(f"The state of {count} decision{pluralize(count)} was rebuilt")
+        return 0
 
     def export(self, *, file: Path, **options: Any) -> int:
         try:

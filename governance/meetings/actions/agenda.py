@@ -150,7 +150,7 @@ def validate_new_item(
                 f"This was submitted to the {submission.body}, not the {meeting.body}.", code="submitted_to_other_body"
             )
         )
-    if submission and Decision.objects.unconfirmed().filter(submission=submission).exists():
+    if submission and Decision.records.unconfirmed().filter(submission=submission).exists():
         errors.append(
             ErrorDetail(
                 "The last decision on this submission has not been confirmed. If it was deferred, add it to the "

@@ -91,8 +91,10 @@ def validate_meeting_date(day: date, submission: Submission | None) -> list[str]
         return [ErrorDetail(f"Check the year: {format_date(day)} is more than 2 years away.", code="date_out_of_range")]
     if submission is None:
         return []
-    later = Decision.objects.still_valid().filter(
-        submission__passage__edition=submission.passage.edition_id, kind=Decision.Kind.RESOLUTION, decided_on__gt=day
+    later = Decision.records.still_valid().filter(
+        submission__passage__edition=submission.passage.edition_id,
+        kind=Decision.Kind.RESOLUTION,
+        current__decided_on__gt=day,
     )
     if last := later.first():
         message = f"Check the date. It cannot be before the decision of the {last.body} on {last.date_text}."

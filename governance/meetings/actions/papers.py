@@ -366,7 +366,7 @@ def validate_publication(*, meeting: Meeting, by: Person, short_notice_reason: s
 
 def _validate_not_already_decided(meeting: Meeting) -> list[str]:
     """Reject items that were carried forward from an adjourned meeting but turn out to have been decided there."""
-    earlier_decisions = Decision.objects.exclude_replaced().filter(agenda_item__meeting__continued_as=meeting)
+    earlier_decisions = Decision.records.exclude_replaced().filter(agenda_item__meeting__continued_as=meeting)
     decided = earlier_decisions.exclude(outcome__in=OUTCOMES_WITHOUT_QUORUM).values("agenda_item__title")
     repeated = meeting.agenda.filter(title__in=decided, decisions=None).order_by("number")
     return [

@@ -119,11 +119,11 @@ def validate_not_already_public(*, agenda_item: AgendaItem) -> list[str]:
     relevant = Q(agenda_item=agenda_item)
     if agenda_item.submission and agenda_item.submission.state == SubmissionState.DECIDED:
         # If this meeting was called off, it may have been decided at another.
-        decisions = Decision.objects.exclude_replaced().filter(submission=agenda_item.submission).order_by("-pk")
+        decisions = Decision.records.exclude_replaced().filter(submission=agenda_item.submission).order_by("-pk")
         relevant |= Q(pk__in=decisions.values("pk")[:1])
-    decided = Decision.objects.exclude_replaced().filter(relevant).exclude(taken_in_private())
+    decided = Decision.records.exclude_replaced().filter(relevant).exclude(taken_in_private())
     public_decisions = decided.filter(
-        Q(published_notice__isnull=False) | Q(pk__in=Decision.objects.confirmed_or_imported())
+        Q(published_notice__isnull=False) | Q(pk__in=Decision.records.confirmed_or_imported())
     )
     if not (public_decisions.exists() or _has_confirmed_minutes(agenda_item)):
         return []
@@ -150,7 +150,7 @@ def describe_remaining_public(*, agenda_item: AgendaItem) -> list[str]:
     descriptions = []
     if agenda_item.submission:
         edition = agenda_item.submission.passage.edition_id
-        decided = Decision.objects.open().exclude_replaced().filter(submission__passage__edition=edition)
+        decided = Decision.records.open().exclude_replaced().filter(submission__passage__edition=edition)
         if decided.exclude(agenda_item=agenda_item).exists():
             descriptions.append("earlier public decisions on this document, and the version they considered")
     if any(map(_has_confirmed_minutes, _copies_on_other_agendas(agenda_item))):
@@ -210,7 +210,7 @@ def titles_made_public_with(edition: Edition) -> list[str]:
     titles = []
     for submission in _private_submissions(edition):
         items = submission.agenda_items.filter(access__in=CLOSED)
-        decisions = Decision.objects.exclude_replaced().filter(agenda_item__in=items).order_by("pk")
+        decisions = Decision.records.exclude_replaced().filter(agenda_item__in=items).order_by("pk")
         titles += [
             record.title for record in (*items.order_by("pk"), *decisions, *_private_delegated_decisions(submission))
         ]
@@ -278,7 +278,7 @@ def _has_reached_body(submission: Submission) -> bool:
 def make_decision_public(*, decision: Decision, reason: str, by: Person) -> Decision:
     """Make public a private decision taken between meetings, together with its text if that is private."""
     with chain.write_transaction():
-        decision = Decision.objects.select_for_update(of=("self",)).get(pk=decision.pk)
+        decision = Decision.records.select_for_update(of=("self",)).get(pk=decision.pk)
         raise_if_errors(validate_make_decision_public(decision=decision, by=by) + validate_reason(reason))
         if decision.submission and decision.submission.access in CLOSED:
             make_text_public(edition=decision.submission.passage.edition, reason=reason, by=by)
@@ -286,7 +286,7 @@ def make_decision_public(*, decision: Decision, reason: str, by: Person) -> Deci
             for version in decision.latest_version.correction_chain:
                 if version.is_kept_private:
                     _open_decision(version, reason=reason, by=by)
-        return Decision.objects.get(pk=decision.pk)
+        return Decision.records.get(pk=decision.pk)
 
 
 def validate_make_decision_public(*, decision: Decision, by: Person) -> list[str]:
@@ -298,7 +298,7 @@ def validate_make_decision_public(*, decision: Decision, by: Person) -> list[str
                 code="not_private_decision",
             )
         ]
-    if not Decision.objects.exclude_replaced().exclude_voided().filter(pk=decision.pk).exists():
+    if not Decision.records.exclude_replaced().exclude_voided().filter(pk=decision.pk).exists():
         return [ErrorDetail("This record was replaced or voided, so it stays private.", code="decision_superseded")]
     if decision.submission and decision.submission.access in CLOSED:
         return validate_make_text_public(edition=decision.submission.passage.edition, by=by)

@@ -208,7 +208,9 @@ def _get_new_item_context(progress: Progress, posted: AgendaItemForm | None) -> 
 def _list_waiting_conditions(meeting: Meeting, by: Person) -> list[tuple[Condition, AvailableAction]]:
     if meeting.state not in TO_COME:
         return []
-    waiting = agenda_items.get_waiting(meeting.body).exclude(decision__decided_on__gt=attendance_rules.day_of(meeting))
+    waiting = agenda_items.get_waiting(meeting.body).exclude(
+        decision__current__decided_on__gt=attendance_rules.day_of(meeting)
+    )
     return [
         (condition, action)
         for condition in waiting

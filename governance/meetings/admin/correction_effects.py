@@ -121,10 +121,12 @@ def _describe_merge(survivor: Meeting, discarded: Meeting) -> Iterator[str]:
 def _find_decisions_out_of_order(meeting: Meeting) -> Iterator[Decision]:
     """Yield the decisions that were recorded before this meeting's but are dated after it, or the reverse."""
     day = attendance.day_of(meeting)
-    others = Decision.objects.still_valid().exclude(kind=Decision.Kind.CORRECTION)
+    others = Decision.records.still_valid().exclude(kind=Decision.Kind.CORRECTION)
     for decision in meeting_dates.get_dated_decisions(meeting):
         is_related = Q(concerns=decision) | Q(pk=decision.concerns_id)
         if decision.submission:
             is_related |= Q(submission__passage=decision.submission.passage_id)
-        is_out_of_order = Q(pk__lt=decision.pk, decided_on__gt=day) | Q(pk__gt=decision.pk, decided_on__lt=day)
+        is_out_of_order = Q(pk__lt=decision.pk, current__decided_on__gt=day) | Q(
+            pk__gt=decision.pk, current__decided_on__lt=day
+        )
         yield from others.filter(is_related, is_out_of_order)

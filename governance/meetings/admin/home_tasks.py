@@ -17,7 +17,7 @@ from governance.ui.home_tasks import Officer, Task
 
 def get_tasks(officer: Officer) -> Iterator[Task]:
     is_involved = _may_confirm(officer.chaired, officer.person) | Q(body__in=officer.clerked)
-    unconfirmed = list(Decision.objects.unconfirmed().filter(is_involved).values_list("pk", "agenda_item__meeting"))
+    unconfirmed = list(Decision.records.unconfirmed().filter(is_involved).values_list("pk", "agenda_item__meeting"))
     meeting_ids = {meeting_id for _, meeting_id in unconfirmed if meeting_id}
     if meeting_ids or officer.clerked:
         yield from step_tasks(officer.clerked, meeting_ids, officer.person, officer.on)
@@ -39,7 +39,7 @@ def step_tasks(clerked: list[Body], to_confirm: set[int], person: Person, on: da
     for meeting in meetings:
         steps += [(step, meeting) for step in by_meeting.get(meeting.pk, []) if step.is_task_for(person, on)]
     # Steps are shared, so their records are loaded here, redacted for this reader.
-    decisions = Decision.objects.in_bulk([step.decision_ids[0] for step, _ in steps if step.decision_ids])
+    decisions = Decision.records.in_bulk([step.decision_ids[0] for step, _ in steps if step.decision_ids])
     items = AgendaItem.objects.in_bulk([step.item_id for step, _ in steps if step.item_id])
     for step, meeting in steps:
         if step.item_id:
@@ -57,7 +57,7 @@ def between_meetings_tasks(decision_id: int, person: Person, on: date) -> Iterat
     """Find the steps that wait for `person` in confirming a decision taken between meetings."""
     for step in meeting_sign_off.list_steps_between_meetings(decision_id, on):
         if step.is_task_for(person, on):
-            yield _build_decision_task(step, Decision.objects.get(pk=decision_id))
+            yield _build_decision_task(step, Decision.records.get(pk=decision_id))
 
 
 def _may_confirm(chaired: list[Body], person: Person) -> Q:

@@ -18,9 +18,7 @@ def notice(meeting: Meeting) -> Outline:
 
     Until one is published, only officers can open the notice, and it previews them all.
     """
-    decisions = (
-        Decision.objects.exclude_replaced().with_later_status().filter(agenda_item__meeting=meeting).for_the_public()
-    )
+    decisions = Decision.records.exclude_replaced().filter(agenda_item__meeting=meeting).for_the_public()
     related = "agenda_item__meeting__body", "confirmation", "mover__person", "seconder__person", "concerns__agenda_item"
     ordered = decisions.select_related(*related).prefetch_related("conditions").order_by("agenda_item__number", "pk")
     published = set(decisions.published().values_list("pk", flat=True))

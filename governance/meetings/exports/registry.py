@@ -38,7 +38,7 @@ def _was_held(meeting: Meeting) -> bool:
 
 def _has_decided(meeting: Meeting) -> bool:
     """Return whether the meeting has a decision that is fully or partly public."""
-    decisions = Decision.objects.open(), Decision.objects.open_in_part()
+    decisions = Decision.records.open(), Decision.records.open_in_part()
     return any(queryset.filter(agenda_item__meeting=meeting).exists() for queryset in decisions)
 
 

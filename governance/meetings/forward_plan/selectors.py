@@ -37,9 +37,9 @@ def get_forward_plan() -> ForwardPlan:
     )
     today = timezone.localdate()
     year_ago = today.replace(day=1, year=today.year - 1)
-    is_unpublished = Q(state=_State.TAKEN, decision__in=Decision.objects.unpublished())
+    is_unpublished = Q(state=_State.TAKEN, decision__in=Decision.records.unpublished())
     planned = noticed.filter(Q(state=_State.PLANNED) | is_unpublished).order_by("decide_from", "pk")
-    taken = noticed.exclude(is_unpublished).filter(state=_State.TAKEN, decision__decided_on__gte=year_ago)
+    taken = noticed.exclude(is_unpublished).filter(state=_State.TAKEN, decision__current__decided_on__gte=year_ago)
     withdrawn = {
         subject_of(entry): entry for entry in noticed.filter(state=_State.WITHDRAWN).order_by("decide_from", "pk")
     }
@@ -49,7 +49,7 @@ def get_forward_plan() -> ForwardPlan:
         to_come=to_come,
         on_agendas=_find_drafts_on_agendas(to_come),
         unrecorded=tuple(entry for entry in planned if entry.last_day < today),
-        taken=tuple(taken.order_by("-decision__decided_on", "pk")),
+        taken=tuple(taken.order_by("-decision__current__decided_on", "pk")),
         withdrawn=tuple(withdrawn[subject] for subject in entries.order_by("-seq").values_list("subject", flat=True)),
     )
 

@@ -302,7 +302,7 @@ def _import_rows(
         with batch_transaction(), chain.write_transaction():
             for attendee in attendees:
                 _import_attendance(meeting, attendee, by=by, say=say)
-    decisions = Decision.objects.filter(agenda_item__meeting=meeting).order_by("pk")
+    decisions = Decision.records.filter(agenda_item__meeting=meeting).order_by("pk")
     outcomes = {entry.agenda_item_id: f": {entry.get_outcome_display().lower()}" for entry in decisions}
     agenda = tuple(f"{item.display_number}. {item.display_title}{outcomes.get(item.pk, '')}" for item in items)
     return ImportedMeeting(meeting, len(agenda), len(outcomes), meeting.attendance.count(), agenda)
@@ -465,7 +465,7 @@ def validate_enter_outcome(*, agenda_item: AgendaItem, by: Person, wording: str 
         errors.append(
             ErrorDetail("This item is about a draft. Select “Record their decision”.", code="draft_is_waiting")
         )
-    if existing := Decision.objects.exclude_replaced().filter(agenda_item=agenda_item).first():
+    if existing := Decision.records.exclude_replaced().filter(agenda_item=agenda_item).first():
         errors.append(
             ErrorDetail(
                 f"A decision on this item was already recorded {format_moment(existing.recorded_at)}: {existing.resolved}.",

@@ -110,7 +110,7 @@ def _could_have_seen(published: PublishedMeeting, submission: Submission) -> boo
     if day < timezone.localdate(submission.submitted_at):
         return False
     decided = submission.body.decisions.filter(submission__passage__edition=submission.passage.edition_id)
-    return not decided.filter(decided_on__gte=day).exists()
+    return not decided.filter(current__decided_on__gte=day).exists()
 
 
 def get_titles(published: PublishedMeeting) -> dict[int, str]:
@@ -168,11 +168,11 @@ def _validate_moved_meeting(published: PublishedMeeting, body: Body) -> list[str
     if meeting is None:
         return []
     has_moved = timezone.localdate(meeting.starts_at) != timezone.localdate(published.starts_at)
-    if has_moved and Decision.objects.filter(agenda_item__meeting=meeting).exists():
+    if has_moved and Decision.records.filter(agenda_item__meeting=meeting).exists():
         message = "This meeting’s decisions are recorded for a different date. Correct the meeting’s date first."
         return [ErrorDetail(message, code="recorded_on_other_date")]
     entered = find_entered_meeting(published, body)
-    if entered and Decision.objects.filter(agenda_item__meeting=entered).exists():
+    if entered and Decision.records.filter(agenda_item__meeting=entered).exists():
         message = (
             "This meeting has moved to a date for which decisions were entered by hand. Enter the others by hand too."
         )
@@ -184,7 +184,7 @@ def _validate_dates(published: PublishedMeeting, body: Body, titles: Mapping[int
     day = timezone.localdate(published.starts_at)
     entered = body.decisions.still_valid().filter(basis=Basis.EXTERNAL, agenda_item__meeting__modern_gov_id=None)
     errors: list[str] = []
-    for decision in entered.filter(decided_on__range=(day - NEARBY, day + NEARBY)):
+    for decision in entered.filter(current__decided_on__range=(day - NEARBY, day + NEARBY)):
         is_same_day = decision.decided_on == day
         if published.called_off:
             conflicts = is_same_day and decision.agenda_item_id is not None

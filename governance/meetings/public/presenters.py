@@ -93,20 +93,18 @@ def build_page(meeting: Meeting) -> MeetingPage:
 
 def _items(meeting: Meeting) -> list[PublicItem]:
     readable = list(papers.public(meeting))
-    public_decisions = (
-        Decision.objects.open().exclude_replaced().with_later_status().filter(agenda_item__meeting=meeting)
-    )
+    public_decisions = Decision.records.open().exclude_replaced().filter(agenda_item__meeting=meeting)
     decided = list(public_decisions.select_related("body", "confirmation"))
     agenda = list(
         meeting.agenda.order_by("number").select_related("submission", "work_item__decision").for_the_public()
     )
     if any(map(exempt_information.is_private, agenda)):
-        decided += Decision.objects.open_in_part().filter(agenda_item__meeting=meeting)
+        decided += Decision.records.open_in_part().filter(agenda_item__meeting=meeting)
     scrutiny = scrutiny_selectors.list_meeting_items(meeting) if meeting.has_begun else []
     corrected = corrections.get_public_corrections(
         item for item in agenda if item.recommendation or meeting.is_external
     )
-    embargoed = Decision.objects.unpublished().filter(agenda_item__meeting=meeting)
+    embargoed = Decision.records.unpublished().filter(agenda_item__meeting=meeting)
     waiting = set(embargoed.exclude_replaced().values_list("agenda_item", flat=True)) if meeting.has_met else set()
     to_follow = list(filter(papers.is_to_follow, papers.current_papers(meeting)))
 

@@ -44,10 +44,8 @@ def paper(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     public_paper = _get_paper_or_404(pk, number)
     statements = implications.before_meeting(public_paper.meeting, public_paper.pin.edition) if public_paper.pin else []
     submission = public_paper.agenda_item.submission if public_paper.pin and public_paper.agenda_item else None
-    recorded = Decision.objects.open().exclude_replaced().filter(agenda_item=public_paper.agenda_item_id)
-    decisions = decision_selectors.list_as_corrected(
-        recorded.with_later_status().select_related("body", "confirmation")
-    )
+    recorded = Decision.records.open().exclude_replaced().filter(agenda_item=public_paper.agenda_item_id)
+    decisions = decision_selectors.list_as_corrected(recorded.select_related("body", "confirmation"))
     # Prefer a confirmed decision to an unconfirmed one.
     decision = min(decisions, key=lambda decision: not decision.is_settled, default=None)
     context = {

@@ -1,26 +1,24 @@
 """A decision and its queries. Decisions are append-only, so a correction is a new decision."""
 
-from collections.abc import Collection
 from datetime import date, datetime
 from functools import cached_property
 from typing import Any
 
 from django.apps import apps
 from django.db import models
-from django.db.models import Case, Exists, F, OuterRef, Q, Value, When
-from django.db.models.functions import Cast, Coalesce, Concat
+from django.db.models import Exists, F, OuterRef, Q, Value
+from django.db.models.functions import Cast, Concat
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.text import get_text_list
 
 from governance.models.base import AppendOnly, GovernedQuerySet
 from governance.models.bodies import Body, Membership, Person
-from governance.models.decisions.corrected_fields import CorrectedDateField, CorrectedJSONField
 from governance.models.ledger import LedgerEntry
 from governance.models.meetings import AgendaItem, Minutes
 from governance.models.snapshots import Pin
 from governance.models.submissions import CLOSED, Access, Basis, Submission
-from governance.states import GRANTING, CallInState, Outcome
+from governance.states import GRANTING, Outcome
 from signpost.dates import format_date
 
 # The bases of decisions made between meetings.
@@ -32,20 +30,25 @@ FROM_ANOTHER_RECORD = (Basis.IMPORTED, Basis.EXTERNAL)
 # The ledger actions that create a decision or correct its date. The latest is its record.
 RECORDING_ACTIONS = ("decision.recorded", "decision.struck_out", "decision.imported", "decision.redated")
 
-# Replaces text that was public before the decision became private.
-NOT_PUBLIC = "Not open to the public."
-
 # Stored in place of a fact that a historical source does not give.
 NOT_STATED = "not stated"
 
 
-class LaterStatus(models.TextChoices):
-    """How a decision was later undone, with the label shown in lists."""
+class Status(models.TextChoices):
+    """What has happened to a record since it was made, with the label shown in lists."""
 
+    CURRENT = "current", "current"
+    # Recorded again, which is possible only before confirmation or for an imported decision.
+    REPLACED = "replaced", "replaced"
+    # Unconfirmed, and about a decision that no longer applies.
+    MOOT = "moot", "moot"
     CORRECTED = "corrected", "corrected since"
     RESCINDED = "rescinded", "rescinded since"
     SENT_BACK = "sent_back", "not implemented: sent back to be decided again"
 
+
+# An ordering in which a correction has the date of the decision that it corrects.
+LATEST_FIRST = (F("current__original_date").desc(nulls_last=True), "-pk")
 
 # Lookup prefixes for a decision, the decision it concerns, and the one that concerns in turn.
 CONCERNS_PREFIXES = ("", "concerns__", "concerns__concerns__")
@@ -69,135 +72,53 @@ _TEXT_CORRECTION = Q(kind="resolution", pin__isnull=False, submission__isnull=Tr
 # `Decision.is_direct_correction` for a decision at a meeting, and `Decision.is_mistake`.
 _DIRECT_CORRECTION = Q(kind="correction", concerns__agenda_item=F("agenda_item"))
 _VOIDS_DRAFT = Q(kind="resolution", outcome=Outcome.ENTERED_BY_MISTAKE)
+UNCONFIRMED_CORRECTION = Q(kind="correction", current__settled_at=None)
+
+# A row alone is not proof.
+_SUBJECT = Concat(Value("decision:"), Cast(OuterRef("pk"), models.CharField()))
+IN_LEDGER = Exists(LedgerEntry.objects.filter(subject=_SUBJECT, action__in=RECORDING_ACTIONS))
 
 
 class DecisionQuerySet(GovernedQuerySet):
-    """Rows are never changed or deleted, so the table also holds entries that no longer count.
-
-    Use `still_valid()` for the decisions that apply today, and `open().latest_versions()` for the public register.
-    """
+    """Filters on each record's `DecisionState`, and on who may read it. Start a public page from `open()`."""
 
     def exclude_replaced(self) -> "DecisionQuerySet":
-        """Exclude decisions that were re-recorded before confirmation."""
-        return self.filter(replaced_by__isnull=True)
+        return self.exclude(current__status=Status.REPLACED)
+
+    def exclude_voided(self) -> "DecisionQuerySet":
+        return self.filter(current__is_void=False)
+
+    def unconfirmed(self) -> "DecisionQuerySet":
+        """Return the decisions that await confirmation."""
+        return self.filter(current__settled_at=None).exclude(current__status__in=(Status.REPLACED, Status.MOOT))
 
     def confirmed_or_imported(self) -> "DecisionQuerySet":
-        """Return the decisions that count: those confirmed here or imported from an official record."""
-        return self.exclude_replaced().filter(_SETTLED)
+        return self.exclude_replaced().filter(current__settled_at__isnull=False)
 
-    def alias_settled_at(self) -> "DecisionQuerySet":
-        """Alias `settled_at` on settled decisions. One from another record has no confirmation, and counts once recorded."""
-        return self.alias(settled_at=Coalesce("confirmation__confirmed_at", "recorded_at"))
+    def still_valid(self, *, in_force_from: date | F | None = None) -> "DecisionQuerySet":
+        """Return settled decisions that have not been rescinded, corrected or referred back on a call-in.
 
-    def exclude_unconfirmed_corrections(self) -> "DecisionQuerySet":
-        return self.filter(_SETTLED | ~Q(kind=Decision.Kind.CORRECTION))
+        With `in_force_from`, ignore rescissions and corrections settled on or after that date.
+        """
+        if in_force_from is None:
+            return self.filter(current__status=Status.CURRENT, current__settled_at__isnull=False)
+        had_begun = ~Q(kind=Decision.Kind.CORRECTION) | Q(current__settled_at__date__lt=in_force_from)
+        had_not_ended = Q(current__undone_at=None) | Q(current__undone_at__date__gte=in_force_from)
+        return self.confirmed_or_imported().filter(had_begun, had_not_ended, current__is_sent_back=False)
 
     def latest_versions(self) -> "DecisionQuerySet":
         """Return one row for each decision: its last confirmed correction among these rows, or else itself.
 
-        Filter by outcome or date afterwards.
+        So the public still sees a decision whose correction is private. Filter by outcome or date afterwards.
         """
-        rows = self.exclude_replaced().exclude_unconfirmed_corrections()
+        rows = self.exclude_replaced().exclude(UNCONFIRMED_CORRECTION)
         corrections = rows.filter(kind=Decision.Kind.CORRECTION, concerns__isnull=False)
         return rows.exclude(pk__in=corrections.values("concerns"))
 
     def exclude_text_corrections(self) -> "DecisionQuerySet":
         """Exclude clerical corrections and the entries that void them, which are not a board's decisions."""
-        corrections = Decision._base_manager.filter(_TEXT_CORRECTION).order_by().values("pk")
+        corrections = Decision.records.filter(_TEXT_CORRECTION).order_by().values("pk")
         return self.exclude(_TEXT_CORRECTION).exclude(replaces__in=corrections)
-
-    def by_original_date(self) -> "DecisionQuerySet":
-        """Annotate `original_date`, which for a correction is that of the decision it corrects, and put the latest first."""
-        once = Q(kind=Decision.Kind.CORRECTION)
-        twice = once & Q(concerns__kind=Decision.Kind.CORRECTION)
-        original_date = Case(
-            When(twice, then="concerns__concerns__decided_on"),
-            When(once, then="concerns__decided_on"),
-            default="decided_on",
-            output_field=models.DateField(),
-        )
-        return self.annotate(original_date=original_date).order_by(F("original_date").desc(nulls_last=True), "-pk")
-
-    def exclude_voided(self) -> "DecisionQuerySet":
-        """Exclude decisions that were voided as entered by mistake, and the entries that void them."""
-        return self.exclude(outcome=Outcome.ENTERED_BY_MISTAKE).exclude(pk__in=_get_voided_ids())
-
-    def unconfirmed(self) -> "DecisionQuerySet":
-        """Return decisions awaiting confirmation, excluding re-recorded and moot ones."""
-        drafts = self.exclude_replaced().filter(confirmation__isnull=True).exclude(basis__in=FROM_ANOTHER_RECORD)
-        return drafts.exclude(pk__in=Decision.objects.moot().values("pk"))
-
-    def made_private(self, redacted_titles: Collection[str] = ()) -> dict[int, dict[str, str]]:
-        """Map the ID of each open decision later re-recorded as private between meetings to its notices, by field.
-
-        The notices also replace repeats in other rows. They never use the public wording, which would read as what
-        those rows decided. `redacted_titles` lists the subjects whose public title must not be used either.
-        """
-        now = self.exclude_replaced().filter(kept_private(), replaces__isnull=False)
-        notices: dict[int, dict[str, str]] = {}
-        before = {}
-        for pk, replaced, title in now.values_list("pk", "replaces", "public_title"):
-            is_redacted = f"decision:{pk}" in redacted_titles
-            before[replaced] = {"": NOT_PUBLIC, "title": NOT_PUBLIC if is_redacted else title}
-        while before:
-            entries = list(self.filter(pk__in=before).values_list("pk", "access", "replaces"))
-            notices |= {pk: before[pk] for pk, access, _ in entries if access not in CLOSED}
-            before = {earlier: before[pk] for pk, _, earlier in entries if earlier is not None}
-        return notices
-
-    def exclude_sent_back_on_call_in(self) -> "DecisionQuerySet":
-        """Exclude decisions referred back on a call-in, and their corrections."""
-        return self.exclude(pk__in=_get_sent_back_ids())
-
-    def still_valid(self, *, in_force_from: date | None = None) -> "DecisionQuerySet":
-        """Return settled decisions that have not been rescinded, corrected or referred back on a call-in.
-
-        With `in_force_from`, ignore rescissions and corrections settled on or after that date.
-        """
-        queryset = self.confirmed_or_imported().exclude_sent_back_on_call_in()
-        if in_force_from is None:
-            return queryset.exclude(pk__in=_get_undoing_decisions().values("concerns"))
-        later = _get_undoing_decisions().alias_settled_at().filter(settled_at__date__lt=in_force_from)
-        queryset = queryset.alias_settled_at().exclude(
-            kind=Decision.Kind.CORRECTION, settled_at__date__gte=in_force_from
-        )
-        return queryset.exclude(pk__in=later.values("concerns"))
-
-    def moot(self) -> "DecisionQuerySet":
-        """Return decisions that depend on an earlier one that was rescinded, corrected or referred back.
-
-        If such a decision is still unconfirmed, it is moot.
-        """
-        is_dependent = ~Q(kind=Decision.Kind.RESOLUTION) | _TEXT_CORRECTION
-        return self.filter(is_dependent, concerns__isnull=False).exclude(
-            concerns__in=Decision.objects.still_valid().values("pk")
-        )
-
-    def rescinding_what_was_corrected(self) -> "DecisionQuerySet":
-        """Return unconfirmed rescissions of a decision that has since been corrected. They should target the
-        correction.
-        """
-        corrections = Decision.objects.still_valid().filter(kind=Decision.Kind.CORRECTION)
-        drafts = self.exclude_replaced().filter(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING, confirmation=None)
-        return drafts.filter(concerns__in=corrections.values("concerns"))
-
-    def with_later_status(self) -> "DecisionQuerySet":
-        """Annotate each decision with `later_status`, so that lists avoid a query per row."""
-        later = Decision.objects.confirmed_or_imported().filter(concerns=OuterRef("pk"))
-        statuses = {
-            LaterStatus.CORRECTED: Exists(later.filter(kind=Decision.Kind.CORRECTION)),
-            LaterStatus.RESCINDED: Exists(later.filter(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING)),
-            LaterStatus.SENT_BACK: Exists(
-                Decision.objects.filter(pk=OuterRef("pk"), call_ins__state=CallInState.REFERRED_BACK)
-            ),
-        }
-        cases = [When(happened, then=Value(status.value)) for status, happened in statuses.items()]
-        return self.annotate(later_status=Case(*cases, default=Value("")))
-
-    def in_ledger(self) -> "DecisionQuerySet":
-        """Return the decisions that have a ledger entry. A row alone is not proof."""
-        subject = Concat(Value("decision:"), Cast(OuterRef("pk"), models.CharField()))
-        return self.filter(Exists(LedgerEntry.objects.filter(subject=subject, action__in=RECORDING_ACTIONS)))
 
     def published(self) -> "DecisionQuerySet":
         """Return the decisions that are not, or are no longer, under embargo. Every public page follows this rule.
@@ -213,7 +134,7 @@ class DecisionQuerySet(GovernedQuerySet):
         return self.filter(Q(is_embargoed=False) | was_public_when_replaced | (has_ended & ~_VOIDS_DRAFT))
 
     def unpublished(self) -> "DecisionQuerySet":
-        return self.filter(~Exists(Decision.objects.published().filter(pk=OuterRef("pk"))), is_embargoed=True)
+        return self.filter(~Exists(Decision.records.published().filter(pk=OuterRef("pk"))), is_embargoed=True)
 
     def open(self) -> "DecisionQuerySet":
         """Return the public decisions, redacted.
@@ -221,47 +142,31 @@ class DecisionQuerySet(GovernedQuerySet):
         A correction or rescission of a private decision is private, as is the discharge of such a correction's
         condition. A public decision stays public if its text is later considered in private.
         """
-        queryset = self.in_ledger().published()
+        queryset = self.filter(IN_LEDGER).published()
         for prefix in CONCERNS_PREFIXES:
             queryset = queryset.exclude(taken_in_private(prefix))
         return queryset.for_the_public()
 
     def open_in_part(self) -> "DecisionQuerySet":
         """Return the private decisions that have a public title, ground and summary to show."""
-        queryset = (
-            self.in_ledger()
-            .published()
-            .exclude_replaced()
-            .with_later_status()
-            .filter(taken_in_private())
-            .exclude(public_wording="")
-        )
+        queryset = self.filter(IN_LEDGER).published().exclude_replaced()
+        queryset = queryset.filter(taken_in_private()).exclude(public_wording="")
         return queryset.select_related("body", "agenda_item__meeting__body", "confirmation").for_the_public()
 
-
-def _get_undoing_decisions() -> DecisionQuerySet:
-    """Return the settled decisions that rescind or correct another."""
-    undoes = Q(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING) | Q(kind=Decision.Kind.CORRECTION)
-    return Decision.objects.confirmed_or_imported().filter(undoes, concerns__isnull=False)
+    def select_for_update(self, *args: Any, **options: Any) -> "DecisionQuerySet":
+        """Lock only the decision, because PostgreSQL cannot lock an outer join such as that to its state."""
+        return super().select_for_update(of=("self",))
 
 
-def _get_voided_ids() -> models.QuerySet[Any, Any]:
-    """Return a subquery of the decisions that were voided as entered by mistake."""
-    decisions = Decision.objects.filter(concerns__isnull=False).order_by()
-    voided = decisions.confirmed_or_imported().filter(outcome=Outcome.ENTERED_BY_MISTAKE).values("concerns")
-    # Follow a second correction, but not a voided dependent decision such as a discharge.
-    originals = decisions.filter(kind=Decision.Kind.CORRECTION, pk__in=voided).values("concerns")
-    return voided.union(originals)
+class RecordManager(models.Manager.from_queryset(DecisionQuerySet)):  # type: ignore[misc]
+    def get_queryset(self) -> DecisionQuerySet:
+        return super().get_queryset().select_related("current")
 
 
-def _get_sent_back_ids() -> models.QuerySet[Any, Any]:
-    """Return a subquery of the decisions referred back on a call-in, with their first and second corrections."""
-    is_correction = Q(kind=Decision.Kind.CORRECTION)
-    is_second_correction = is_correction & Q(concerns__kind=Decision.Kind.CORRECTION)
-    sent_back = Q(call_ins__state=CallInState.REFERRED_BACK)
-    sent_back |= is_correction & Q(concerns__call_ins__state=CallInState.REFERRED_BACK)
-    sent_back |= is_second_correction & Q(concerns__concerns__call_ins__state=CallInState.REFERRED_BACK)
-    return Decision.objects.filter(sent_back).values("pk")
+class CurrentManager(RecordManager):
+    def get_queryset(self) -> DecisionQuerySet:
+        records = super().get_queryset().exclude_replaced().exclude_voided()
+        return records.exclude(UNCONFIRMED_CORRECTION).exclude(current__status=Status.CORRECTED)
 
 
 _FINDINGS: dict[str, str] = {Outcome.APPROVED: "Condition met", Outcome.REJECTED: "Condition not met"}
@@ -317,7 +222,10 @@ class Decision(AppendOnly):
     delegates = models.CharField(max_length=25, choices=Basis, blank=True)
     delegates_until = models.DateField(null=True, blank=True)
     minute_number = models.CharField(max_length=20, blank=True)
-    decided_on = CorrectedDateField("decision date", null=True, help_text="Blank if the source gives no exact date.")
+    # Read `decided_on` and `shortfalls` instead of the `first_` fields, and filter on `current__decided_on`.
+    first_decided_on = models.DateField(
+        "decision date", db_column="decided_on", null=True, help_text="Blank if the source gives no exact date."
+    )
     date_stated = models.CharField(
         "approximate date", max_length=50, blank=True, help_text="Used if the source gives no exact date."
     )
@@ -349,7 +257,7 @@ class Decision(AppendOnly):
     # The memberships that counted for the item when it was recorded, or null if unknown.
     counted = models.JSONField(null=True)
     # Late or missing papers, notice or implications, as sentences from `decisions/shortfalls.py`, and the clerk's reason.
-    shortfalls = CorrectedJSONField(default=list, blank=True)
+    first_shortfalls = models.JSONField("shortfalls", db_column="shortfalls", default=list, blank=True)
     shortfall_reason = models.TextField(blank=True)
     # Why a condition that needed a change to the text was signed off without one.
     unchanged_reason = models.TextField("reason for accepting unchanged text", blank=True)
@@ -360,10 +268,14 @@ class Decision(AppendOnly):
     # Fixed when it is recorded. `is_published` says whether the embargo has ended.
     is_embargoed = models.BooleanField("recorded under embargo", default=False)
 
-    objects = DecisionQuerySet.as_manager()  # type: ignore[misc]  # django-stubs forbids what Django allows
+    # Every row, for history and audit. Relations such as `body.decisions` use it too.
+    records = RecordManager()
+    # Each decision once, as last corrected, unless it was entered by mistake.
+    objects = CurrentManager()  # type: ignore[misc]  # django-stubs forbids what Django allows
 
     class Meta:
-        ordering = [F("decided_on").desc(nulls_last=True), "-pk"]
+        default_manager_name = "records"
+        ordering = [F("current__decided_on").desc(nulls_last=True), "-pk"]
         constraints = [
             models.UniqueConstraint(
                 fields=["agenda_item"],
@@ -375,6 +287,24 @@ class Decision(AppendOnly):
                 name="decision_at_a_meeting_has_its_item",
             ),
         ]
+
+    @property
+    def decided_on(self) -> date | None:
+        """The date as last corrected. Set it only on a new decision."""
+        return self.current.decided_on if hasattr(self, "current") else self.first_decided_on
+
+    @decided_on.setter
+    def decided_on(self, day: date | None) -> None:
+        self.first_decided_on = day
+
+    @property
+    def shortfalls(self) -> list[str]:
+        """The shortfalls as last corrected. Set them only on a new decision."""
+        return self.current.shortfalls if hasattr(self, "current") else self.first_shortfalls
+
+    @shortfalls.setter
+    def shortfalls(self, sentences: list[str]) -> None:
+        self.first_shortfalls = sentences
 
     @property
     def urgency_summary(self) -> str:
@@ -434,19 +364,19 @@ class Decision(AppendOnly):
 
     @property
     def is_published(self) -> bool:
-        return not self.is_embargoed or Decision.objects.published().contains(self)
+        return not self.is_embargoed or Decision.records.published().contains(self)
 
     @property
     def awaits_publication(self) -> bool:
         """Whether confirming it would publish it."""
         if self.is_settled or self.is_mistake or self.is_published:
             return False
-        return Decision.objects.unconfirmed().contains(self)
+        return self.current.status not in (Status.REPLACED, Status.MOOT)
 
     @property
     def has_public_page(self) -> bool:
         """Whether the decision's URL shows anything to the public."""
-        shown = Decision.objects.open().exclude_replaced(), Decision.objects.open_in_part()
+        shown = Decision.records.open().exclude_replaced(), Decision.records.open_in_part()
         return any(queryset.filter(pk=self.pk).exists() for queryset in shown)
 
     @property
@@ -466,7 +396,7 @@ class Decision(AppendOnly):
 
     @property
     def is_text_correction(self) -> bool:
-        """Whether it is a clerical correction, which earlier releases stored as a decision that no board took."""
+        """Whether it is a clerical correction, stored as a decision that no board took. New ones are `TextCorrection`s."""
         return self.kind == self.Kind.RESOLUTION and not self.submission_id and bool(self.pin_id and self.concerns_id)
 
     @property
@@ -504,10 +434,7 @@ class Decision(AppendOnly):
     @property
     def latest_version(self) -> "Decision":
         """The last confirmed correction of this decision, or itself if there is none."""
-        if self.later_status != LaterStatus.CORRECTED:
-            return self
-        corrections = self.later.confirmed_or_imported().with_later_status().filter(kind=self.Kind.CORRECTION)
-        return corrections.latest("pk").latest_version
+        return self if self.current.version_id == self.pk else self.current.version
 
     def get_version_at(self, item_id: int | None) -> "Decision":
         """Return the last version recorded under the item. A later meeting's correction has that meeting's votes."""
@@ -583,15 +510,43 @@ class Decision(AppendOnly):
         """The time of the last public correction to its date or shortfalls, if any. An annotation can preload it."""
         return self.date_corrections.filter(was_public=True).values_list("corrected_at", flat=True).last()
 
-    @cached_property
-    def later_status(self) -> str:
-        """A `LaterStatus` value, or "" while the decision holds. `with_later_status()` preloads it."""
-        return Decision.objects.with_later_status().values_list("later_status", flat=True).get(pk=self.pk)
-
     @property
     def taken_back(self) -> str:
-        """The label of `later_status`, or "" while the decision holds."""
-        return LaterStatus(self.later_status).label if self.later_status else ""
+        """A label that says how the decision was undone, or "" while it holds."""
+        status = Status(self.current.status)
+        return status.label if status in (Status.CORRECTED, Status.RESCINDED, Status.SENT_BACK) else ""
+
+
+class DecisionState(models.Model):
+    """What later rows have made of a decision's record. `decisions/actions/state.py` derives it, and nothing else writes it."""
+
+    decision = models.OneToOneField(Decision, primary_key=True, on_delete=models.PROTECT, related_name="current")
+    status = models.CharField(max_length=10, choices=Status)
+    # Its last settled correction, or else itself.
+    version = models.ForeignKey(Decision, on_delete=models.PROTECT, related_name="+")
+    # Whether it, or a correction of it, says that it was entered by mistake.
+    is_void = models.BooleanField()
+    # Whether a call-in referred back this version or an earlier one, even if `status` shows something else.
+    is_sent_back = models.BooleanField()
+    # When it was confirmed, or copied from another record.
+    settled_at = models.DateTimeField(null=True)
+    # When its first correction or rescission was settled.
+    undone_at = models.DateTimeField(null=True)
+    # As in its last `DateCorrection`, or else as recorded.
+    decided_on = models.DateField(null=True)
+    shortfalls = models.JSONField()
+    # For a correction, the date of the decision that it corrects. Otherwise `decided_on`.
+    original_date = models.DateField(null=True)
+    # If it accepts an amended text, the decision that authorised the amendment. At a meeting, that is itself.
+    amended_under = models.ForeignKey(Decision, null=True, on_delete=models.PROTECT, related_name="+")
+
+    def __str__(self) -> str:
+        return f"State of decision {self.decision_id}"
+
+    @property
+    def is_valid(self) -> bool:
+        """Whether the decision is one of `still_valid()`."""
+        return self.status == Status.CURRENT and self.settled_at is not None
 
 
 class DateCorrection(AppendOnly):

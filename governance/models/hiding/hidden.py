@@ -123,13 +123,36 @@ def withheld_parts() -> dict[str, dict[str, str]]:
     return _collect_parts(list_redactions())
 
 
+# Replaces text that was public before the decision became private.
+_NOT_PUBLIC = "Not open to the public."
+
 _cached_private_titles = cache_until_changed(indicators.private_titles)
 _cached_late_counts = cache_until_changed(indicators.list_late_count_titles)
 
 
+def _find_made_private(redacted_titles: Collection[str]) -> dict[int, dict[str, str]]:
+    """Map the ID of each open decision later re-recorded as private between meetings to its notices, by field.
+
+    The notices also replace repeats in other rows. They never use the public wording, which would read as what
+    those rows decided. `redacted_titles` lists the subjects whose public title must not be used either.
+    """
+    records = _model("Decision").records
+    now = records.filter(replaces__isnull=False, replaced_by=None, opening=None).exclude(access="open")
+    notices: dict[int, dict[str, str]] = {}
+    before = {}
+    for pk, replaced, title in now.values_list("pk", "replaces", "public_title"):
+        is_redacted = f"decision:{pk}" in redacted_titles
+        before[replaced] = {"": _NOT_PUBLIC, "title": _NOT_PUBLIC if is_redacted else title}
+    while before:
+        entries = list(records.filter(pk__in=before).values_list("pk", "access", "replaces"))
+        notices |= {pk: before[pk] for pk, access, _ in entries if access == "open"}
+        before = {earlier: before[pk] for pk, _, earlier in entries if earlier is not None}
+    return notices
+
+
 def _collect_parts(withholdings: Collection[Redaction]) -> dict[str, dict[str, str]]:
     redacted_titles = {withholding.subject for withholding in withholdings if withholding.part in ("", "public_title")}
-    made_private = _model("Decision").objects.made_private(redacted_titles)
+    made_private = _find_made_private(redacted_titles)
     parts = {f"decision:{pk}": dict(notices) for pk, notices in made_private.items()}
     for subject, part, notice, _ in withholdings:
         parts.setdefault(subject, {})[part] = notice

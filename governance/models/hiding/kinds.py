@@ -21,6 +21,7 @@ MEMBERSHIP_KIND = "membership"
 class Mutability(Enum):
     APPEND_ONLY = "append-only"  # written once; the database rejects any change
     LEDGERED = "ledgered"  # each change is written to the ledger; never deleted
+    DERIVED = "derived"  # worked out from recorded rows, so not in the ledger; only Signpost can write it
     FREE = "free"  # not part of the audit trail; nothing in it depends on these rows
 
 
@@ -607,6 +608,7 @@ KINDS_BY_CATEGORY: dict[str, tuple[str, tuple[Kind, ...]]] = {
 _WITHOUT_ENTRIES = (
     Kind("LedgerEntry", _APPEND_ONLY),
     Kind("LedgerPayload", _APPEND_ONLY),
+    Kind("DecisionState", ModelPolicy(Mutability.DERIVED)),
     # Bulk data: each import or edit is recorded against the indicator.
     Kind(
         "Reading",

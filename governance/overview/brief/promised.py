@@ -11,7 +11,7 @@ from governance.coproduction.selectors import editions_with_public_record, repor
 from governance.decisions import selectors as decision_selectors
 from governance.meetings import work_programme
 from governance.models import Decision, FeedbackTheme, MeetingAction
-from governance.models.decisions.decision import DecisionQuerySet
+from governance.models.decisions.decision import LATEST_FIRST, DecisionQuerySet
 from governance.overview.brief.lines import Group, Line, Section, describe_days_late
 from governance.overview.brief.reader import Reader
 from governance.overview.tracker.late import Kind, LateItem
@@ -80,8 +80,8 @@ def _describe_for_member(item: LateItem, named_ids: set[int], answered_ids: set[
 
 
 def _group_decisions(reader: Reader) -> list[Group]:
-    decisions = Decision.objects.filter(body=reader.meeting.body_id).latest_versions()
-    decisions = decisions.exclude_voided().exclude_text_corrections().by_original_date()
+    decisions = Decision.objects.filter(body=reader.meeting.body_id)
+    decisions = decisions.exclude_text_corrections().order_by(*LATEST_FIRST)
     if not reader.is_officer:
         decisions = decisions.published()
     between_meetings = decisions.filter(agenda_item=None)
@@ -90,7 +90,7 @@ def _group_decisions(reader: Reader) -> list[Group]:
         return [Group("Decided so far", _list_decisions(reader, between_meetings), 3, "The board has not met before.")]
     day = day_of(last)
     at_last = _list_decisions(reader, decisions.filter(agenda_item__meeting=last).order_by("agenda_item__number"))
-    since = _list_decisions(reader, between_meetings.filter(original_date__gte=day))
+    since = _list_decisions(reader, between_meetings.filter(current__original_date__gte=day))
     verb = "recorded" if reader.is_officer else "published"
     return [
         Group(
@@ -104,7 +104,7 @@ def _group_decisions(reader: Reader) -> list[Group]:
 
 
 def _list_decisions(reader: Reader, decisions: DecisionQuerySet) -> list[Line]:
-    rows = decisions.with_later_status().select_related("confirmation", "concerns__concerns", "agenda_item")
+    rows = decisions.select_related("confirmation", "concerns__concerns", "agenda_item")
     readable = [decision for decision in rows if reader.can_read(decision)]
     urls = _get_decision_urls(reader, readable)
     return [
@@ -128,7 +128,7 @@ def _describe_outcome(decision: Decision) -> str:
 def _get_decision_urls(reader: Reader, decisions: list[Decision]) -> dict[int, str]:
     if reader.is_officer:
         return {decision.pk: get_detail_url(decision) for decision in decisions}
-    among = Decision.objects.filter(pk__in=[decision.pk for decision in decisions])
+    among = Decision.records.filter(pk__in=[decision.pk for decision in decisions])
     with_page = {*among.open().values_list("pk", flat=True), *among.open_in_part().values_list("pk", flat=True)}
     return {decision.pk: decision.get_absolute_url() if decision.pk in with_page else "" for decision in decisions}
 

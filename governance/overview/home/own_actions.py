@@ -100,7 +100,7 @@ def _iter_condition_tasks(owner: Person, on: date, *, is_officer: bool) -> Itera
         decision = condition.decision
         if is_officer:
             url = get_detail_url(condition)
-        elif Decision.objects.open().contains(decision):
+        elif Decision.records.open().contains(decision):
             url = decision.get_absolute_url()
         else:
             url = reverse("governance_admin:own-papers")

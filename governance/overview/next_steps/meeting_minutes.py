@@ -60,7 +60,7 @@ def _iter_unwritten(meeting: Meeting, step: MeetingStep) -> Iterator[MeetingStep
     if meeting.state in HAS_MET:
         url = _get_action_url(meeting, "record")
         yield replace(step, job=Job.ADD_SIGNED_MINUTES, url=url, task_from=expected_on)
-    elif meeting.is_external and Decision.objects.filter(agenda_item__meeting=meeting, basis=Basis.EXTERNAL).exists():
+    elif meeting.is_external and Decision.records.filter(agenda_item__meeting=meeting, basis=Basis.EXTERNAL).exists():
         yield replace(step, job=Job.LINK_TO_MINUTES, url=_get_action_url(meeting, "add-minutes"))
 
 

@@ -26,7 +26,7 @@ from signpost.home.tasks import Group
 @cache_until_changed
 def list_steps_between_meetings(decision_id: int, on: date) -> list[MeetingStep]:
     with unredacted(), permissions.cache_lookups():
-        return list(iter_steps([Decision.objects.get(pk=decision_id)], on))
+        return list(iter_steps([Decision.records.get(pk=decision_id)], on))
 
 
 def iter_steps(decisions: Sequence[Decision], on: date) -> Iterator[MeetingStep]:

@@ -56,7 +56,7 @@ def get_steps_by_meeting(meetings: Collection[Meeting], on: date | None = None) 
 
 def may_have_steps(on: date) -> Q:
     """Return a filter that rules out meetings that are finished, long past or far off, without loading them."""
-    decisions = Decision.objects.filter(agenda_item__meeting=OuterRef("pk"))
+    decisions = Decision.records.filter(agenda_item__meeting=OuterRef("pk"))
     minutes = Minutes.objects.filter(meeting=OuterRef("pk"))
     items = AgendaItem.objects.listed().filter(meeting=OuterRef("pk"))
     undecided = items.filter(decisions=None)
@@ -77,7 +77,7 @@ def may_have_steps(on: date) -> Q:
     return (
         Q(recent, starts_at__date__gte=on - LOOK_BACK)
         | Exists(minutes.filter(state=Minutes.State.DRAFT))
-        | Exists(Decision.objects.unconfirmed().filter(agenda_item__meeting=OuterRef("pk")))
+        | Exists(Decision.records.unconfirmed().filter(agenda_item__meeting=OuterRef("pk")))
     )
 
 

@@ -37,7 +37,7 @@ class AmendmentForm(BaseActionForm):
         help_text="Published straight away, and in the next highlight report. It cannot be edited afterwards.",
     )
     decision = DecisionField(
-        Decision.objects.none(),
+        Decision.records.none(),
         required=False,
         label="Board decision",
         empty_label="None",
@@ -48,8 +48,10 @@ class AmendmentForm(BaseActionForm):
         super().configure(about)
         year = about.priority.year
         since = min(year.starts_on, year.edition.effective_on or year.starts_on)
-        decisions = Decision.objects.still_valid().open().exclude_text_corrections().filter(decided_on__gte=since)
-        set_queryset(self, "decision", decisions.select_related("body").order_by("-decided_on", "-pk"))
+        decisions = (
+            Decision.records.still_valid().open().exclude_text_corrections().filter(current__decided_on__gte=since)
+        )
+        set_queryset(self, "decision", decisions.select_related("body").order_by("-current__decided_on", "-pk"))
 
 
 class AddForm(RepeatCheckForm, AmendmentForm, ActionForm):

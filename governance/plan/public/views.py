@@ -129,7 +129,7 @@ def _load_difference(year: PlanYear, today: date) -> text_diff.Difference | None
 
 @cache_as_public
 def _load_decisions(ids: frozenset[int]) -> dict[int, Decision]:
-    return Decision.objects.open().exclude_replaced().in_bulk(ids)
+    return Decision.records.open().exclude_replaced().in_bulk(ids)
 
 
 def _find_cited_decisions(plan: list[PriorityProgress]) -> dict[int, Decision]:

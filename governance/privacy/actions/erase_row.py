@@ -134,7 +134,7 @@ def _announce(row: Model, edits: Mapping[Cell, Sequence[Edit]], by: Person) -> N
     if isinstance(row, Decision):
         record_changed.send(sender=Decision, pk=row.pk)
     elif isinstance(row, Pin):
-        for pk in Decision.objects.filter(pin=row).values_list("pk", flat=True):
+        for pk in Decision.records.filter(pin=row).values_list("pk", flat=True):
             record_changed.send(sender=Decision, pk=pk)
 
 

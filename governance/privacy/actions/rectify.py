@@ -36,7 +36,7 @@ def validate_note(
     *, about: Decision | Meeting, by: Person, note: str | None = None, asked_on: date | None = None
 ) -> list[str]:
     errors = permissions.validate_officer(by)
-    if isinstance(about, Decision) and Decision.objects.filter(replaces=about).exists():
+    if isinstance(about, Decision) and Decision.records.filter(replaces=about).exists():
         message = "This decision has been corrected. Add the note to the new record."
         errors.append(ErrorDetail(message, code="decision_re_recorded"))
     if note is not None and not note.strip():

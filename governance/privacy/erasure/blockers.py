@@ -112,7 +112,7 @@ def _edition_blockers(edition: Edition) -> list[str]:
 
 
 def _decision_blockers(decision: Decision) -> Iterator[str]:
-    if Decision.objects.unconfirmed().filter(pk=decision.pk).exists():
+    if Decision.records.unconfirmed().filter(pk=decision.pk).exists():
         yield ErrorDetail(
             "The decision has not been confirmed. Correct it to remove the text instead.", code="decision_unconfirmed"
         )

@@ -32,7 +32,7 @@ def receive_call_in(
 ) -> CallIn:
     """Log a call-in request. One received in time suspends the decision until it is resolved, valid or not."""
     with chain.write_transaction():
-        decision = Decision.objects.select_for_update().get(pk=decision.pk)
+        decision = Decision.records.select_for_update().get(pk=decision.pk)
         raise_if_errors(validate_request(decision=decision, by=by, received_at=received_at))
         call_in = CallIn(
             decision=decision,
@@ -47,7 +47,7 @@ def validate_request(*, decision: Decision, by: Person, received_at: datetime | 
     """Check that a request can be logged. `validate_acceptance()` checks whether it is valid."""
     errors = validate_clerk(body=decision.body, by=by)
     errors += effective_dates.validate_can_be_called_in(decision)
-    if Decision.objects.filter(replaces=decision).exists():
+    if Decision.records.filter(replaces=decision).exists():
         errors.append(
             ErrorDetail(
                 "This decision has been corrected. Log the call-in against the new record.",

@@ -27,5 +27,5 @@ def list_public_hearings(meeting: Meeting) -> tuple[CallIn, ...]:
 
     A call-in is not linked to an agenda item, so it may have been the exempt one.
     """
-    heard = meeting.call_ins.filter(decision__in=Decision.objects.open()).exclude(heard_at__items__access__in=CLOSED)
+    heard = meeting.call_ins.filter(decision__in=Decision.records.open()).exclude(heard_at__items__access__in=CLOSED)
     return tuple(heard.select_related("decision").for_the_public())

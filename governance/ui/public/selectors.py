@@ -3,7 +3,7 @@
 from functools import cache
 
 from governance.models import Decision
-from governance.models.decisions.decision import DecisionQuerySet
+from governance.models.decisions.decision import LATEST_FIRST, DecisionQuerySet
 
 
 def decisions_register() -> DecisionQuerySet:
@@ -16,10 +16,9 @@ def _build_register() -> DecisionQuerySet:
     """Return a queryset to copy. It is built once, because building it takes longer than running it."""
     related = ("body", "pin", "submission__passage__edition__document", "confirmation")
     return (
-        Decision.objects.open()
+        Decision.records.open()
         .latest_versions()
         .exclude_text_corrections()
-        .by_original_date()
-        .with_later_status()
+        .order_by(*LATEST_FIRST)
         .select_related(*related)
     )

@@ -51,7 +51,7 @@ def test_an_edition_goes_from_the_lead_officer_to_the_chair(officer):
     minutes = download(chair, "Minutes as Word")
 
     edition = Edition.objects.get(title="Strategy for the browser")
-    decision = Decision.objects.confirmed_or_imported().get(submission__passage__edition=edition)
+    decision = Decision.records.confirmed_or_imported().get(submission__passage__edition=edition)
     assert decision.body.name == BOARD
     assert decision.conditions.get().text == "The Head of Finance signs the costs off."
     assert "Condition 1: The Head of Finance signs the costs off." in docx_text(minutes)
@@ -240,7 +240,7 @@ def test_form_input_survives_session_expiry(live_demonstration, officer, current
     press(clerk.get_by_role("button", name="Send again"))
     clerk.get_by_text("Decision recorded").first.wait_for()
 
-    assert Decision.objects.get(agenda_item=item).wording == "Resolved: that the budget be noted."
+    assert Decision.records.get(agenda_item=item).wording == "Resolved: that the budget be noted."
 
 
 def test_unsaved_attendance_warns_before_leaving(officer, current_meeting):

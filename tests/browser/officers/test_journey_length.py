@@ -103,7 +103,7 @@ def test_a_strategy_is_approved_without_a_detour(officer):
     edition = Edition.objects.get(title=TITLE)
     assert edition.state == EditionState.IN_FORCE
     assert not any(line.is_missing for line in implications.of_edition(edition))
-    decisions = Decision.objects.confirmed_or_imported().filter(submission__passage__edition=edition)
+    decisions = Decision.records.confirmed_or_imported().filter(submission__passage__edition=edition)
     assert [each.wording for each in decisions] == [RECOMMENDATION, RECOMMENDATION]
     print(  # noqa: T201 (shown with pytest -s)
         f"{len(journey.screens)} screens, {journey.page_loads} page loads, {journey.forms} forms, {journey.clicks} clicks"

@@ -58,7 +58,7 @@ def test_clerk_meeting_tasks_by_keyboard(officer: Callable[..., Page], clerk_per
 def test_a_decision_between_meetings_is_recorded_by_keyboard_only(officer: Callable[..., Page]) -> None:
     decide_between_meetings(officer("clerk"))
 
-    decision = Decision.objects.get(title="Room for the youth forum")
+    decision = Decision.records.get(title="Room for the youth forum")
     assert decision.decided_by == Person.objects.get(user__email="chair@example.org")
 
 

@@ -31,5 +31,5 @@ def test_the_kind_decision_lists_every_public_decision():
     result = run_search(kind="decision")
 
     # A corrected decision is listed once, as its correction.
-    public = Decision.objects.published().exclude(access__in=CLOSED).exclude(later__kind=Decision.Kind.CORRECTION)
+    public = Decision.records.published().exclude(access__in=CLOSED).exclude(later__kind=Decision.Kind.CORRECTION)
     assert {hit.id for hit in result.hits} == {f"decision:{decision.pk}" for decision in public}

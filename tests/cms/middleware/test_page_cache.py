@@ -333,7 +333,7 @@ def test_page_rendered_before_indexing_is_replaced(client, demonstration):
 
 def test_changes_in_another_process_are_visible(client, demonstration):
     listing = Service.objects.published().first()
-    decision = Decision.objects.get(title__startswith="Overnight short breaks")
+    decision = Decision.records.get(title__startswith="Overnight short breaks")
     listing_url, decision_url = listing.get_absolute_url(), f"/decisions/{decision.pk}/"
     editor = User.objects.get(email="editor@example.org")
     officer = Person.objects.get(user__email="monitoring@example.org")

@@ -32,7 +32,7 @@ class Shown:
         self.news = NewsPage.objects.exclude(listing=None).get()
         self.guide = GuidePage.objects.in_english().get(slug="travel-to-school-and-college")
         self.listings = [self.news.listing, self.guide.key_services.first().service]
-        self.decision = Decision.objects.get(title__startswith="Overnight short breaks")
+        self.decision = Decision.records.get(title__startswith="Overnight short breaks")
         self.meeting_news = NewsPage.objects.exclude(meeting=None).get()
         self.topic = TopicPage.objects.get(slug="travel")
         pages = [self.news, self.guide, self.topic, self.meeting_news, StandardPage.objects.get(slug="privacy")]

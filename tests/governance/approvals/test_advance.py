@@ -109,7 +109,7 @@ def test_deferred_submission_can_be_decided_at_another_meeting(send_board, editi
 
     submission.refresh_from_db()
     assert submission.state == SubmissionState.DECIDED
-    assert Decision.objects.filter(submission=submission).count() == 2
+    assert Decision.records.filter(submission=submission).count() == 2
 
 
 def test_unconfirmed_decision_has_no_effect(send_board, edition, submission):

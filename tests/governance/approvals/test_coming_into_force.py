@@ -101,7 +101,7 @@ def test_backdated_edition_keeps_its_date_and_supersedes_nothing(send_board, cli
 @pytest.mark.slow
 def test_superseded_edition_cannot_be_brought_back(send_board):
     before, after = adopted(send_board, slug="2025"), adopted(send_board)
-    decided = Decision.objects.get(submission__passage__edition=after)
+    decided = Decision.records.get(submission__passage__edition=after)
     rescinding = {"kind": Decision.Kind.RESCISSION, "concerns": decided, "reasons": "The figures were wrong."}
     settle(send_board, record(send_board, item(send_board), **rescinding))
     after.refresh_from_db()

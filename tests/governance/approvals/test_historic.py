@@ -110,7 +110,7 @@ def test_correction_replaces_decision_and_keeps_both(client, old, send_board):
         decision=wrong, title=wrong.title, outcome=Outcome.NOTED, by=send_board.clerk, **told
     )
 
-    assert Decision.objects.count() == 2
+    assert Decision.records.count() == 2
     note = corrections.format_note(timezone.localdate())
     assert [step.detail for step in route_steps.get_route_steps(old)] == [f"Noted. {note}"]
     assert client.get(f"/decisions/{wrong.pk}/").url == f"/decisions/{right.pk}/"
@@ -163,7 +163,7 @@ def test_a_decision_is_refused(old, send_board, changed, code):
     with raises_code(ActionError, code):
         historic.record_imported_decision(**usual | changed)
 
-    assert not Decision.objects.exists()
+    assert not Decision.records.exists()
 
 
 def test_edition_in_approval_rejects_imported_decision(submission, edition, send_board):

@@ -224,7 +224,7 @@ def test_queried_correction_stored_as_a_decision_is_voided_and_sent_again(
     assert clerk.get(reverse("governance_admin:decision-confirm", args=[stored.pk])).text.count(void_url) == 1
 
     clerk.post(void_url, {"reason": "The chair queried it."})
-    making.settle(wellbeing, Decision.objects.get(replaces=stored))
+    making.settle(wellbeing, Decision.records.get(replaces=stored))
     accept(send(send_board, edition, "Every child is heard?"), send_board.clerk)
 
     assert "Every child is heard?" in client.get(edition.get_absolute_url()).text

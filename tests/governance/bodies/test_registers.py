@@ -153,7 +153,7 @@ def test_past_business_keeps_former_body_name(client, send_board):
         body=send_board.body, starts_at=making.recent_start_time() + timedelta(days=7), by=send_board.clerk
     )
 
-    decision, meeting = Decision.objects.get(), Meeting.objects.get(pk=item.meeting_id)
+    decision, meeting = Decision.records.get(), Meeting.objects.get(pk=item.meeting_id)
     assert str(decision).startswith("SEND Board: ")
     assert str(meeting).startswith("SEND Board, ")
     assert minutes.minutes(meeting).subtitle.startswith("SEND Board, ")
@@ -196,7 +196,7 @@ def test_spelling_correction_applies_to_past_business(send_board):
 
     rename_body(send_board, "SEND Partnership Board", is_respelt=True)
 
-    assert Decision.objects.get(pk=decision.pk).body_name == "SEND Partnership Board"
+    assert Decision.records.get(pk=decision.pk).body_name == "SEND Partnership Board"
 
 
 def test_linking_an_account_needs_the_right_to_grant_every_seat(send_board, wellbeing):

@@ -336,7 +336,7 @@ def test_returned_changes_carry_the_comment_and_are_not_called_rejected(answer):
     (mail,) = answer(is_met=False, comment="Say who pays.")
 
     assert "The chair’s comment: Say who pays." in mail[2]
-    assert "condition not met" in str(Decision.objects.latest("pk"))
+    assert "condition not met" in str(Decision.records.latest("pk"))
 
 
 def test_lead_is_told_when_it_comes_into_force_later(send_board, sent):

@@ -107,7 +107,7 @@ class TestMinorAndMaterial:
         assert edition.state == EditionState.IN_FORCE
         assert approval_status.adopted_pin(edition) == again.pin
         assert approval_status.public_pin(edition) == again.pin
-        assert Decision.objects.filter(body=send_board.body).count() == 1
+        assert Decision.records.filter(body=send_board.body).count() == 1
         assert integrity.verify().is_whole
 
     @pytest.mark.slow
@@ -216,7 +216,7 @@ class TestInTheMeeting:
 
         assert edition.state == EditionState.IN_FORCE
         assert approval_status.adopted_pin(edition) == decision.pin
-        assert Decision.objects.filter(body=wellbeing.body).count() == 1
+        assert Decision.records.filter(body=wellbeing.body).count() == 1
 
     @pytest.mark.slow
     def test_correcting_minutes_does_not_move_edition(self, send_board, wellbeing, edition, submission):
@@ -396,7 +396,7 @@ class TestClericalCorrection:
         settle(wellbeing, void)
 
         assert approval_status.public_pin(edition) == submission.pin
-        assert not Decision.objects.unconfirmed().exists()
+        assert not Decision.records.unconfirmed().exists()
         confirmed = settle(wellbeing, self.corrected(wellbeing, approved, amended))
         assert_rejected(
             "decision_confirmed", delegated.void_decision, replaces=confirmed, reason="Too late.", by=wellbeing.clerk
@@ -409,7 +409,7 @@ class TestClericalCorrection:
         assert approval_status.public_pin(edition) == submission.pin
 
     def test_only_last_decision_authorises_correction(self, send_board, edition, submission, approved):
-        first = Decision.objects.get(body=send_board.body)
+        first = Decision.records.get(body=send_board.body)
         write(edition, "Every child is heard!", author=send_board.lead)
 
         assert_rejected("later_stage_reached", amend_actions.amend_under, decision=first, by=send_board.lead)

@@ -318,7 +318,7 @@ class TestBySheet:
         confirmation = confirm.confirm_against_sheet(decision=decision, sheet=sheet, by=by_sheet.lead)
 
         assert (confirmation.manner, confirmation.sheet) == (Terms.Confirming.SHEET, sheet)
-        assert Decision.objects.get(pk=decision.pk).is_settled
+        assert Decision.records.get(pk=decision.pk).is_settled
 
     def test_recorder_cannot_confirm(self, by_sheet, decision, sheet):
         assert_rejected(
@@ -524,7 +524,7 @@ def test_public_record_shows_confirmation_method(send_board, by_sheet):
     confirm.confirm_against_sheet(decision=compared, sheet=sheet, by=by_sheet.lead)
 
     def status_text(decision):
-        return " ".join(decision_records.public_record(Decision.objects.get(pk=decision.pk))["since"])
+        return " ".join(decision_records.public_record(Decision.records.get(pk=decision.pk))["since"])
 
     assert status_text(signed).startswith("The chair confirmed it on ")
     assert status_text(compared).startswith("A second officer compared it with the signed sheet on ")

@@ -308,10 +308,10 @@ def test_private_decision_between_meetings_stays_private_until_opened(client, se
     for outcome in (Outcome.NOTED, Outcome.DEFERRED, Outcome.NOTED, Outcome.APPROVED):
         decision = fix(send_board, decision, outcome)
 
-    assert not Decision.objects.open().exists()
+    assert not Decision.records.open().exists()
     assert [each["outcome"] for each in client.get("/decisions.json").json()["in_part"]] == [Outcome.APPROVED]
     private_session.make_decision_public(decision=decision, reason="It is signed.", by=send_board.clerk)
-    assert list(Decision.objects.open().latest_versions()) == [decision]
+    assert list(Decision.records.open().latest_versions()) == [decision]
 
 
 def test_decision_from_another_record_is_corrected_at_once(send_board):
@@ -330,7 +330,7 @@ def test_decision_from_another_record_is_corrected_at_once(send_board):
     held = enter(board, wrong, Outcome.APPROVED_WITH_CONDITIONS, conditions=[making.condition(changes_text=True)])
 
     assert state_of(edition) == EditionState.IN_GOVERNANCE
-    assert list(Decision.objects.open().latest_versions()) == [held]
+    assert list(Decision.records.open().latest_versions()) == [held]
     enter(board, enter(board, held, Outcome.DEFERRED), Outcome.APPROVED)
     assert state_of(edition) == EditionState.IN_FORCE
 
@@ -426,10 +426,10 @@ def test_date_between_meetings_changes_once_confirmed(send_board):
     )
 
     correction = correct.correct_decision(decided_on=earlier, **values)
-    assert Decision.objects.get(pk=wrong.pk).decided_on == today
+    assert Decision.records.get(pk=wrong.pk).decided_on == today
 
     making.settle(send_board, correction)
-    assert Decision.objects.get(pk=correction.pk).date_text == format_date(earlier)
+    assert Decision.records.get(pk=correction.pk).date_text == format_date(earlier)
 
 
 def test_approved_notes_show_the_corrected_decision(send_board, submission):

@@ -356,7 +356,7 @@ def test_a_written_procedure_that_failed_is_recorded_as_deferred_with_its_answer
     assert "a written resolution needs" in officers.text(browser.post(url, data))
     browser.post(url, data | {"outcome": "deferred"})
 
-    decision = settle(five, Decision.objects.get())
+    decision = settle(five, Decision.records.get())
     page = officers.text(client.get(decision.get_absolute_url()))
     assert "2 of 5 members responded in writing." in page
     assert "1 for, 1 against" in page
@@ -498,7 +498,7 @@ class TestInPrivate:
     @pytest.mark.slow
     def test_making_public_needs_reason_and_leaves_record_unchanged(self, client, send_board, wellbeing):
         decision = settle(send_board, record_delegated(send_board, **self.PRIVATELY))
-        before = Decision.objects.filter(pk=decision.pk).values().get()
+        before = Decision.records.filter(pk=decision.pk).values().get()
         errors = private_session.validate_make_decision_public(decision=decision, by=wellbeing.clerk)
         assert "not_clerk_or_monitoring_officer" in error_codes(errors)
         clerk = officers.signed_in(send_board.clerk, role="Governance officer")
@@ -516,7 +516,7 @@ class TestInPrivate:
         assert data["wording"] == self.PRIVATELY["wording"]
         assert self.SECRET in str(data["entry"]["payload"])
         assert f"decision:{decision.pk}" not in visibility.grounds()
-        assert Decision.objects.filter(pk=decision.pk).values().get() == before
+        assert Decision.records.filter(pk=decision.pk).values().get() == before
         assert "The lease is signed." in LedgerEntry.objects.get(action="decision.opened").payload.canonical
         assert integrity.verify().is_whole
         assert_rejected(
@@ -536,7 +536,7 @@ class TestInPrivate:
         assert private_session.validate_make_decision_public(decision=decision, by=monitoring) == []
         private_session.make_text_public(**opening)
 
-        assert not Decision.objects.get(pk=decision.pk).is_kept_private
+        assert not Decision.records.get(pk=decision.pk).is_kept_private
         assert self.PRIVATELY["wording"] in client.get(decision.get_absolute_url()).content.decode()
         assert not {each for each in visibility.grounds() if each.startswith(("decision:", "submission:"))}
 

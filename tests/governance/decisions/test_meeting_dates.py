@@ -36,7 +36,7 @@ pytestmark = pytest.mark.django_db
 @pytest.fixture(scope="module")
 def module_data(one_board):
     edition = making.adopted(one_board["send_board"])
-    return one_board | {"edition": edition, "decision": Decision.objects.get()}
+    return one_board | {"edition": edition, "decision": Decision.records.get()}
 
 
 def move(decision, by, *, days, reason="Wrong day."):
@@ -54,8 +54,8 @@ def test_every_reader_gets_the_latest_date(client, send_board, edition, decision
 
     edition.refresh_from_db()
     assert (edition.state, edition.effective_on) == (EditionState.IN_FORCE, day)
-    assert list(Decision.objects.all()) == [other, decision]
-    assert Meeting.objects.get(items__decisions__decided_on=day) == meeting
+    assert list(Decision.records.all()) == [other, decision]
+    assert Meeting.objects.get(items__decisions__current__decided_on=day) == meeting
     (listed,) = client.get("/decisions.json", {"year": day.year}).json()["decisions"]
     assert listed["meeting_date"] == day.isoformat()
     assert day.isoformat() in client.get("/decisions.csv").text
@@ -102,12 +102,12 @@ def test_shortfall_follows_the_date_into_written_minutes(send_board, write, goes
 
     meeting = move(decision, send_board.clerk, days=-28)
 
-    late = Decision.objects.get(pk=decision.pk).shortfalls[0]
+    late = Decision.records.get(pk=decision.pk).shortfalls[0]
     assert "0 clear days" in late
     assert late in as_text(minutes_export.minutes(meeting))
     assert bool(minutes.describe_stale_draft(written)) == goes_stale
     move(decision, send_board.clerk, days=28)
-    assert Decision.objects.get(pk=decision.pk).shortfalls == decision.shortfalls
+    assert Decision.records.get(pk=decision.pk).shortfalls == decision.shortfalls
 
 
 def test_later_date_takes_an_edition_out_of_force_until_it_is_due(send_board, edition, decision):
@@ -134,7 +134,7 @@ def test_earlier_date_does_not_shorten_or_escape_call_in():
 
     move(decision, cabinet.clerk, days=-30)
 
-    assert effective_dates.starts_on(Decision.objects.get(pk=decision.pk)) == start
+    assert effective_dates.starts_on(Decision.records.get(pk=decision.pk)) == start
     with raises_code(ActionError, "no_call_in_on_date"):
         move(decision, cabinet.clerk, days=(making.LONG_AGO - decision.decided_on).days)
 
@@ -187,7 +187,7 @@ def test_decisions_on_a_draft_keep_their_order_and_both_dates_can_be_corrected(s
 
     move(second, other.clerk, days=1)
     move(first, send_board.clerk, days=6)
-    assert Decision.objects.filter(decided_on=first.decided_on + timedelta(days=6)).count() == 2
+    assert Decision.records.filter(current__decided_on=first.decided_on + timedelta(days=6)).count() == 2
 
 
 def test_rescission_stays_after_its_decision_unless_already_out_of_order(send_board, monkeypatch):
@@ -215,7 +215,7 @@ def test_corrected_decision_follows_its_meeting(send_board, edition, decision):
     move(decision, send_board.clerk, days=-1)
 
     edition.refresh_from_db()
-    days = {edition.effective_on, *Decision.objects.values_list("decided_on", flat=True)}
+    days = {edition.effective_on, *Decision.records.values_list("current__decided_on", flat=True)}
     assert days == {decision.decided_on - timedelta(days=2)}
 
 
@@ -244,4 +244,4 @@ def test_form_shows_the_effect_before_saving(send_board, edition, decision):
     assert (f"{edition}: in force from", format_date(edition.effective_on), format_date(day)) in form.effects.rows
     assert chain.head() == head
     client.post(url, data | {"reviewed": form.cleaned_data["starts_at"].isoformat()})
-    assert Decision.objects.get().decided_on == day
+    assert Decision.records.get().decided_on == day

@@ -82,7 +82,7 @@ def test_the_clerk_is_warned_and_one_meeting_has_everything(client, body, clerk,
     assert "will be merged" in preview.text
     assert saved.url == get_detail_url(right)
     assert [item.title for item in meeting.agenda] == ["Transport", "Short breaks"]
-    assert {decision.decided_on for decision in Decision.objects.all()} == {start.date()}
+    assert {decision.decided_on for decision in Decision.records.all()} == {start.date()}
     assert meeting.official_record_url == MINUTES
     assert meeting.minutes.get().signed == signed
     assert "Transport" in client.get(f"/meetings/{wrong.pk}/", follow=True).text

@@ -155,7 +155,7 @@ def test_second_recording_reports_existing_decision(send_board, item):
             **record_kwargs(send_board, item, outcome=Outcome.REJECTED),
         )
 
-    assert Decision.objects.get().outcome == Outcome.APPROVED
+    assert Decision.records.get().outcome == Outcome.APPROVED
 
 
 @pytest.mark.parametrize("days", [-1, 1])
@@ -273,8 +273,8 @@ def test_rerecording_keeps_both_records(send_board, item):
 
     second = record(send_board, item, Outcome.APPROVED, replaces=first)
 
-    assert list(Decision.objects.exclude_replaced()) == [second]
-    assert Decision.objects.count() == 2
+    assert list(Decision.records.exclude_replaced()) == [second]
+    assert Decision.records.count() == 2
     assert_rejected("decision_re_recorded", confirm.confirm_decision, decision=first, by=send_board.chair)
     confirm.confirm_decision(decision=second, by=send_board.chair)
 
@@ -320,7 +320,7 @@ def test_the_chair_confirms(send_board, item):
     confirmation = confirm.confirm_decision(decision=decision, by=send_board.chair)
 
     assert confirmation.confirmed_by == send_board.chair
-    assert Decision.objects.get().is_settled
+    assert Decision.records.get().is_settled
 
 
 def test_the_vice_chair_confirms_in_the_chairs_place(send_board, item, wellbeing):
@@ -328,7 +328,7 @@ def test_the_vice_chair_confirms_in_the_chairs_place(send_board, item, wellbeing
 
     confirm.confirm_decision(decision=record(send_board, item), by=wellbeing.chair)
 
-    assert Decision.objects.get().confirmation.confirmed_by == wellbeing.chair
+    assert Decision.records.get().confirmation.confirmed_by == wellbeing.chair
 
 
 @pytest.mark.parametrize("post", ["lead", "clerk"])

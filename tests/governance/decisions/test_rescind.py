@@ -151,7 +151,7 @@ def test_nobody_rescinds_or_corrects_without_a_quorum(three, quorate):
         for outcome in (Outcome.APPROVED, Outcome.NOTED, Outcome.DEFERRED):
             without_quorum = recorded | {"outcome": outcome, **concerning(first, kind)}
             assert_rejected("inquorate", record_decision, **without_quorum)
-    assert Decision.objects.still_valid().get(pk=first.pk)
+    assert Decision.records.still_valid().get(pk=first.pk)
 
 
 def test_rescission_cannot_be_noted(send_board):
@@ -191,7 +191,7 @@ class TestRescission:
 
         second = revisit(send_board, first, RESCISSION)
 
-        assert list(Decision.objects.exclude_replaced().filter(pk__in=[first.pk, second.pk]).order_by("pk")) == [
+        assert list(Decision.records.exclude_replaced().filter(pk__in=[first.pk, second.pk]).order_by("pk")) == [
             first,
             second,
         ]
@@ -693,7 +693,7 @@ def test_agreed_amendment_survives_two_corrections(send_board, wellbeing, editio
     in_a_while = {"effective_on": timezone.localdate() + timedelta(days=14)}
     decide(send_board, edition, **in_a_while)
     assert edition.state == EditionState.ADOPTED
-    rejected = revisit(wellbeing, Decision.objects.get(body=wellbeing.body), CORRECTION, REJECTED)
+    rejected = revisit(wellbeing, Decision.records.get(body=wellbeing.body), CORRECTION, REJECTED)
 
     revisit(wellbeing, rejected, CORRECTION, meant, **(in_a_while if meant == APPROVED else {}))
 
@@ -774,9 +774,9 @@ def test_listing_later_status_takes_one_query(send_board, django_assert_num_quer
     revisit(send_board, first, RESCISSION)
 
     with django_assert_num_queries(1):
-        statuses = {each.pk: each.taken_back for each in Decision.objects.with_later_status()}
+        statuses = {each.pk: each.taken_back for each in Decision.records}
 
-    assert (statuses[first.pk], Decision.objects.get(pk=first.pk).taken_back) == ("rescinded since", "rescinded since")
+    assert (statuses[first.pk], Decision.records.get(pk=first.pk).taken_back) == ("rescinded since", "rescinded since")
 
 
 @pytest.mark.slow

@@ -160,5 +160,5 @@ def test_the_reason_can_be_withheld_and_erased(send_board, item, monitoring, pro
 
     request = erase.request_erasure(**target, basis=ErasureRequest.Basis.PERSON, reason="Names a child.", by=protection)
     erase.approve_erasure(request=request, by=monitoring)
-    assert decision_records.public_record(Decision.objects.get())["shortfall_reason"] != URGENCY_REASON
+    assert decision_records.public_record(Decision.records.get())["shortfall_reason"] != URGENCY_REASON
     assert integrity.verify().is_whole

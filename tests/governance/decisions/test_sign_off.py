@@ -97,7 +97,7 @@ def test_decisions_recorded_one_at_a_time_share_an_email_a_task_and_a_page(case)
     assert "present for each item" in page
     assert list_tasks(case.board.clerk) == []
     case.open(confirm=second.pk)
-    assert set(Decision.objects.unconfirmed()) == {first, third}
+    assert set(Decision.records.unconfirmed()) == {first, third}
     assert "Decisions confirmed" in case.open(confirm=f"{first.pk} {third.pk}").text
 
 
@@ -137,9 +137,9 @@ def test_a_query_goes_to_the_clerk_and_the_chair_is_asked_again_after_the_correc
     assert len(case.emails(case.board.chair)) == 2
     assert list_tasks(case.board.clerk) == []
     assert "For 2 years." in case.open(email=0, confirm=f"{other.pk} {wrong.pk}").text
-    assert Decision.objects.unconfirmed().count() == 2
+    assert Decision.records.unconfirmed().count() == 2
     case.open(confirm=right.pk)
-    assert Decision.objects.unconfirmed().get() == other
+    assert Decision.records.unconfirmed().get() == other
     assert integrity.verify().is_whole
 
 
@@ -161,7 +161,7 @@ def test_a_chair_is_told_of_a_correction_that_they_did_not_ask_for(case):
         assert "Approved" in page
         assert "Rejected" not in page
     case.open(confirm=right.pk)
-    assert not Decision.objects.unconfirmed().exists()
+    assert not Decision.records.unconfirmed().exists()
 
 
 def test_a_correction_sends_no_email_to_a_chair_who_has_not_been_asked(case):
@@ -195,7 +195,7 @@ def test_slips_save_nothing_and_lose_nothing(case):
         assert "There is a problem" in case.query(decision, text).text
     case.open(confirm=elsewhere.pk)
 
-    assert Decision.objects.unconfirmed().count() == 2
+    assert Decision.records.unconfirmed().count() == 2
     assert not DecisionQuery.objects.exists()
 
 
@@ -257,7 +257,7 @@ def test_the_public_summary_releases_a_decision_that_was_made_private_later(case
 
     case.run(clerk.post, step.url, {"public_summary": "It was let."})
 
-    decision = Decision.objects.unconfirmed().get()
+    decision = Decision.records.unconfirmed().get()
     assert decision.public_wording == "It was let."
     assert len(case.emails(case.board.chair)) == 2
     assert "Decisions confirmed" in case.open(confirm=decision.pk).text

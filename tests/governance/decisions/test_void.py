@@ -418,8 +418,8 @@ class TestAfterConfirmation:
 
         assert pending_submission(edition).body == send_board.body
         assert f"entered by mistake, {decision.date_text}. Corrected on" in officers.text(client.get("/decisions/"))
-        assert correction not in Decision.objects.exclude_voided()
-        assert decision not in Decision.objects.exclude_voided()
+        assert correction not in Decision.records.exclude_voided()
+        assert decision not in Decision.records.exclude_voided()
 
     @pytest.mark.slow
     def test_later_decision_is_unaffected(self, send_board, wellbeing, edition, submission):
@@ -468,7 +468,7 @@ class TestAfterConfirmation:
 
         void_by_correction(send_board, settle(send_board, discharge))
 
-        assert set(Decision.objects.exclude_voided()) == {approval}
+        assert set(Decision.records.exclude_voided()) == {approval}
 
     @pytest.mark.slow
     @pytest.mark.parametrize("kind", [Decision.Kind.CORRECTION, Decision.Kind.RESCISSION])

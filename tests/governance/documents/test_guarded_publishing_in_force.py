@@ -100,7 +100,7 @@ def test_recorder_and_confirmer_survive_account_deletion(governed):
     for person in (cast.clerk, cast.chair, cast.lead):
         person.user.delete()
 
-    decision = Decision.objects.first()
+    decision = Decision.records.first()
     assert decision.recorded_by.name == "Rowan Clerk"
     assert decision.confirmation.confirmed_by.name == "Rowan Chair"
     assert governed.unchanged()

@@ -104,7 +104,7 @@ def test_reapproval_on_edit_setting_has_no_effect(governed, settings):
     assert status == 200
     assert governed_page.DECIDED.encode() in content
     assert governed_page.UNAPPROVED.encode() not in content
-    assert [decision.body.name for decision in Decision.objects.order_by("pk")] == [
+    assert [decision.body.name for decision in Decision.records.order_by("pk")] == [
         "SEND Board",
         "Health and Wellbeing Board",
     ]
@@ -235,4 +235,4 @@ def test_second_decision_on_item_is_rejected(db):
         making.record(forum, item, Outcome.REJECTED)
 
     assert LedgerEntry.objects.count() == entries
-    assert Decision.objects.get().outcome == Outcome.APPROVED
+    assert Decision.records.get().outcome == Outcome.APPROVED

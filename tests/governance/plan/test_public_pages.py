@@ -136,7 +136,7 @@ def test_plans_that_run_together_link_to_each_other(client, plan, initial_data):
 
 
 def test_amendments_appear_with_their_reasons_beside_what_was_approved(client, read, cast, plan, second):
-    approved, moved, decision = plan.year.ends_on, plan.year.ends_on - timedelta(1), Decision.objects.first()
+    approved, moved, decision = plan.year.ends_on, plan.year.ends_on - timedelta(1), Decision.records.first()
     amendments.reschedule_action(action=plan.action, due_on=moved, reason="Urgent.", decision=decision, by=cast.lead)
     amendments.withdraw_action(action=second, reason="No trainer.", by=cast.lead)
     amendments.add_action(priority=plan.priority, title="Job fair", due_on=moved, reason="<b>New</b>", by=cast.lead)

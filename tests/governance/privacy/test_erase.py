@@ -87,7 +87,7 @@ def test_erasure_needs_second_officer(monitoring, protection, decision):
 
     request = erase.request_erasure(subject=decision, by=protection, **ERASURE_DETAILS)
 
-    assert SECRET in Decision.objects.get().wording
+    assert SECRET in Decision.records.get().wording
     with raises_code(ActionError, "own_request"):
         erase.approve_erasure(request=request, by=protection)
 
@@ -423,7 +423,7 @@ class TestValidation:
 
         erase.refuse_erasure(request=request, reason="The law keeps it.", by=monitoring)
 
-        assert SECRET in Decision.objects.get().wording
+        assert SECRET in Decision.records.get().wording
         assert ErasureRequest.objects.get().state == ErasureRequest.State.REFUSED
 
 

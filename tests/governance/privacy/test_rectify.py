@@ -29,7 +29,7 @@ def add(about, by, **overrides):
 
 
 def test_note_is_shown_with_unchanged_decision(client, protection, decision):
-    before = Decision.objects.filter(pk=decision.pk).values().get()
+    before = Decision.records.filter(pk=decision.pk).values().get()
     add(decision, protection)
 
     shown = officers.text(client.get(decision.get_absolute_url()))
@@ -39,7 +39,7 @@ def test_note_is_shown_with_unchanged_decision(client, protection, decision):
         RECTIFICATION_NOTE
         in client.get(reverse("governance:decision-json", args=[decision.pk])).json()["rectifications"][0]
     )
-    assert Decision.objects.filter(pk=decision.pk).values().get() == before
+    assert Decision.records.filter(pk=decision.pk).values().get() == before
     assert not integrity.verify().problems
 
 

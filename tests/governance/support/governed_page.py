@@ -72,7 +72,7 @@ def public_responses(edition: Edition) -> Responses:
         edition.get_absolute_url(),
         f"/strategies/{page.slug}/",
         "/decisions/",
-        *(f"/decisions/{decision.pk}/text/" for decision in Decision.objects.all()),
+        *(f"/decisions/{decision.pk}/text/" for decision in Decision.records.all()),
     }
     return {url: read(url) for url in sorted(urls)}
 

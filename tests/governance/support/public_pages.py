@@ -24,7 +24,7 @@ def public_urls():
             urls += [f"{edition.get_absolute_url()}approval/" for edition in document.editions.all()]
             urls += [f"{edition.get_absolute_url()}compare/" for edition in document.editions.all()]
             urls += [f"{edition.get_absolute_url()}approved/" for edition in document.editions.all()]
-    for pk in Decision.objects.values_list("pk", flat=True):
+    for pk in Decision.records.values_list("pk", flat=True):
         urls += [f"/decisions/{pk}{end}" for end in ("/", "/?version=earlier", ".json", "/text/", "/changes/")]
     for meeting in Meeting.objects.select_related("body"):
         urls += [f"/bodies/{meeting.body.slug}/", f"/meetings/{meeting.pk}/"]

@@ -26,6 +26,7 @@ from governance.approvals.actions import submit as submit_actions
 from governance.audit import integrity
 from governance.decisions.actions import confirm as confirm_actions
 from governance.decisions.actions import publish as publish_actions
+from governance.decisions.actions.state import find_wrong_states
 from governance.decisions.conditions.actions import discharge
 from governance.documents import approval_status
 from governance.exceptions import ActionError
@@ -281,7 +282,7 @@ class RandomWalk(RuleBasedStateMachine):
     )
     def decide(self, which, lately, who, outcome, suspensive, wording, days, replaces) -> None:
         item = self._pick(AgendaItem, which, lately)
-        standing = Decision.objects.exclude_replaced().filter(agenda_item=item).first()
+        standing = Decision.records.exclude_replaced().filter(agenda_item=item).first()
         decided_on = timezone.localdate(item.meeting.starts_at) + timedelta(days=days)
         self._try(
             lambda: making.record(
@@ -297,11 +298,11 @@ class RandomWalk(RuleBasedStateMachine):
             )
         )
 
-    @precondition(lambda self: Decision.objects.still_valid().exists())
+    @precondition(lambda self: Decision.records.still_valid().exists())
     @rule(which=which, who=who, outcome=outcomes, suspensive=st.booleans(), days=st.sampled_from([None, None, 3]))
     def correct(self, which: int, who: str, outcome: Outcome, suspensive: bool, days: int | None) -> None:
         """Correct an earlier decision at a later meeting, and confirm the correction."""
-        holding = list(Decision.objects.still_valid().order_by("-pk"))
+        holding = list(Decision.records.still_valid().order_by("-pk"))
         first = holding[which % len(holding)]
         board, listed = self._board(first), AgendaItem.objects.count()
         self.now += timedelta(minutes=1)
@@ -327,7 +328,7 @@ class RandomWalk(RuleBasedStateMachine):
         if recorded := item.decisions.first():
             self._try(lambda: confirm_actions.confirm_decision(decision=recorded, by=board.chair))
 
-    @precondition(lambda self: Decision.objects.exists())
+    @precondition(lambda self: Decision.records.exists())
     @rule(which=which, lately=lately, who=who)
     def publish_decision(self, which: int, lately: bool, who: str) -> None:
         decision = self._pick(Decision, which, lately)
@@ -342,7 +343,7 @@ class RandomWalk(RuleBasedStateMachine):
 
     # The chair and scheduled tasks
 
-    @precondition(lambda self: Decision.objects.exists())
+    @precondition(lambda self: Decision.records.exists())
     @rule(which=which, lately=lately, who=who)
     def confirm(self, which: int, lately: bool, who: str) -> None:
         decision = self._pick(Decision, which, lately)
@@ -375,7 +376,7 @@ class RandomWalk(RuleBasedStateMachine):
                 return self._next_of_submission(Submission.objects.filter(passage__edition=edition).latest("pk"))
             case EditionState.ADOPTED:
                 self.now += timedelta(days=2)
-                decided = Decision.objects.confirmed_or_imported().filter(
+                decided = Decision.records.confirmed_or_imported().filter(
                     published_notice=None, body=self.wellbeing.body
                 )
                 if edition.effective_on is None and (unpublished := decided.order_by("-pk").first()):
@@ -394,7 +395,7 @@ class RandomWalk(RuleBasedStateMachine):
                 return self._discharge(owed, by=board.clerk)
             return lambda: confirm_actions.confirm_decision(decision=owed.discharge, by=board.chair)
         if submission.state == SubmissionState.DECIDED:
-            decision = Decision.objects.exclude_replaced().get(agenda_item=item)
+            decision = Decision.records.exclude_replaced().get(agenda_item=item)
             return lambda: confirm_actions.confirm_decision(decision=decision, by=board.chair)
         if item.meeting.state in schedule_actions.TO_COME:
             self.now = max(self.now, item.meeting.starts_at)
@@ -423,12 +424,16 @@ class RandomWalk(RuleBasedStateMachine):
         with self._clock():
             for edition in editions:
                 if approval_status.public_pin(edition):
-                    decided = Decision.objects.confirmed_or_imported().filter(
+                    decided = Decision.records.confirmed_or_imported().filter(
                         submission__passage__edition=edition, outcome=Outcome.APPROVED
                     )
                     assert {each.submission.body_id for each in decided} >= {self.send.body.pk, self.wellbeing.body.pk}
                 else:
                     assert not Page.objects.values_list("live", flat=True).get(pk=edition.page_id)
+
+    @invariant()
+    def stored_states_equal_a_rebuild(self) -> None:
+        assert list(find_wrong_states()) == []
 
     @invariant()
     def agenda_matches_submission_states(self) -> None:
@@ -580,7 +585,7 @@ def _is_waiting(submissions: QuerySet[Submission]) -> bool:
     """Return whether any of the submissions awaits a meeting, a confirmation or a condition."""
     if submissions.filter(state__in=OPEN_STATES).exists():
         return True
-    drafts = Decision.objects.unconfirmed().filter(kind=Decision.Kind.RESOLUTION, submission__in=submissions)
+    drafts = Decision.records.unconfirmed().filter(kind=Decision.Kind.RESOLUTION, submission__in=submissions)
     if drafts.filter(submission__state=SubmissionState.DECIDED).exists():
         return True
     return any(_blocking_conditions(submission).exists() for submission in submissions)
@@ -588,7 +593,7 @@ def _is_waiting(submissions: QuerySet[Submission]) -> bool:
 
 def _blocking_conditions(submission: Submission) -> QuerySet[Condition]:
     """Return the open suspensive conditions on a submission."""
-    decided = Decision.objects.still_valid().filter(submission=submission)
+    decided = Decision.records.still_valid().filter(submission=submission)
     return Condition.objects.filter(decision__in=decided, suspensive=True, state=ConditionState.OPEN)
 
 

@@ -94,7 +94,7 @@ def _viewset_urls(words: str) -> Iterator[str]:
             yield f"{viewset.get_url('index')}?q={quote_plus(words)}"
     for register in (DecisionViewSet(), *site.get_registers()):
         yield from (f"{register.get_url('index')}?export={form}" for form in ("csv", "xlsx"))
-    for row in (*Decision.objects.all(), *Route.objects.all()):
+    for row in (*Decision.records.all(), *Route.objects.all()):
         yield get_detail_url(row)
 
 

@@ -44,7 +44,7 @@ def test_the_previewed_file_is_imported_once_and_deleted(clerk, folder):
 
     confirmed, repeated = officers.confirm_import(clerk, first), officers.confirm_import(clerk, first)
 
-    assert Decision.objects.get().title == "First tab"
+    assert Decision.records.get().title == "First tab"
     assert (confirmed.url, repeated.url) == (reverse("decisions_admin:index"), URL)
     assert len(list(folder.iterdir())) == 1
 
@@ -57,7 +57,7 @@ def test_an_upload_belongs_to_its_user(cast, clerk):
     response = officers.confirm_import(officers.signed_in(cast.clerk, role="Governance officer"), previewed)
 
     assert response.url == URL
-    assert not Decision.objects.exists()
+    assert not Decision.records.exists()
 
 
 def test_a_confirmation_survives_signing_in_again(cast, clerk):
@@ -69,7 +69,7 @@ def test_a_confirmation_survives_signing_in_again(cast, clerk):
     expired = BeautifulSoup(clerk.post(url, confirmation).content, "html.parser")
     officers.signed_in(cast.clerk).post(url, read_form(expired.select_one("#send-again")))
 
-    assert Decision.objects.exists()
+    assert Decision.records.exists()
 
 
 def test_a_rejected_file_is_not_stored(clerk, folder):

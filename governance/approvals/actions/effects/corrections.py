@@ -123,7 +123,7 @@ def _find_round_asking_again(decision: Decision) -> Passage | None:
     latest = _find_repeated_round(submission)
     if latest is None or submission.passage not in approval_status.get_continuous_passages(latest):
         return None
-    current = Decision.objects.exclude_replaced().exclude_voided().filter(kind=Decision.Kind.RESOLUTION)
+    current = Decision.records.exclude_replaced().exclude_voided().filter(kind=Decision.Kind.RESOLUTION)
     at_stage = current.filter(submission__passage__edition=latest.edition_id, submission__stage=submission.stage)
     return None if at_stage.filter(pk__gt=decision.original.pk).exists() else latest
 

@@ -146,7 +146,7 @@ def validate_discharge(
                 code="condition_closed",
             )
         )
-    if not Decision.objects.still_valid().filter(pk=original.pk).exists():
+    if not Decision.records.still_valid().filter(pk=original.pk).exists():
         errors.append(
             ErrorDetail(
                 "The decision that set this condition has not been confirmed or is no longer in effect.",

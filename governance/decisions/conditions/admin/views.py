@@ -94,7 +94,7 @@ def download_changes(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 def _get_decision(pk: int) -> Decision:
-    return get_object_or_404(Decision.objects.filter(pin__isnull=False).select_related("pin", "body"), pk=pk)
+    return get_object_or_404(Decision.records.filter(pin__isnull=False).select_related("pin", "body"), pk=pk)
 
 
 def _get_sent_version(decision: Decision) -> Pin | None:

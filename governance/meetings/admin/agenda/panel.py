@@ -139,7 +139,7 @@ class ItemPanel:
         """The changes to the text since the body's previous decision on it."""
         pin = self.item.submission.pin if self.item.submission else None
         own = (
-            Decision.objects.confirmed_or_imported()
+            Decision.records.confirmed_or_imported()
             .filter(body=self.item.meeting.body_id)
             .exclude(agenda_item=self.item)
         )
@@ -229,6 +229,6 @@ def record(item_forms: ItemForms, by: Person) -> Decision:
 
 def get_current_decisions(*meetings: Meeting) -> dict[int, Decision]:
     """Return the latest decision on each of the meetings' items, keyed by item ID."""
-    decisions = Decision.objects.exclude_replaced().with_later_status().filter(agenda_item__meeting__in=meetings)
+    decisions = Decision.records.exclude_replaced().filter(agenda_item__meeting__in=meetings)
     related = decisions.select_related("body", "recorded_by", "confirmation__confirmed_by").reverse()
     return {decision.agenda_item_id: decision for decision in related if decision.agenda_item_id}

@@ -347,7 +347,7 @@ def describe_missing_resolutions(minutes: Minutes) -> str:
 
 def _decided_since(meeting: int | OuterRef, written_at: datetime | OuterRef) -> DecisionQuerySet:
     """Return the meeting's decisions that were recorded after its minutes were written."""
-    since = Decision.objects.exclude_replaced().filter(recorded_at__gt=written_at)
+    since = Decision.records.exclude_replaced().filter(recorded_at__gt=written_at)
     return since.filter(agenda_item__meeting=meeting).select_related("agenda_item")
 
 

@@ -15,7 +15,7 @@ from governance.meetings.minutes.actions import minutes as minutes_actions
 from governance.meetings.minutes.exports import corrected_decisions, minutes_record, minutes_shortfalls
 from governance.meetings.minutes.exports.minutes_record import format_label
 from governance.models import AgendaItem, Condition, Decision, Meeting, MeetingAction, Minutes
-from governance.models.decisions.decision import DecisionQuerySet, LaterStatus
+from governance.models.decisions.decision import DecisionQuerySet, Status
 from governance.models.hiding.reader import redacted
 from governance.rules import exempt_information
 from signpost.exports.outline import Bullets, Outline, Paragraph, Part, as_text, paragraphs
@@ -89,15 +89,15 @@ def apply_corrections(meeting: Meeting, text: str) -> str:
 
 
 def _find_corrected(meeting: Meeting) -> DecisionQuerySet:
-    recorded = Decision.objects.exclude_replaced().with_later_status().filter(agenda_item__meeting=meeting)
-    changed = recorded.filter(Q(later_status=LaterStatus.CORRECTED) | Q(replaces__isnull=False))
+    recorded = Decision.records.exclude_replaced().filter(agenda_item__meeting=meeting)
+    changed = recorded.filter(Q(current__status=Status.CORRECTED) | Q(replaces__isnull=False))
     return changed.select_related("agenda_item")
 
 
 def _apply_correction(text: str, decision: Decision, item: AgendaItem) -> str:
     first = item.decisions.earliest("pk")
     corrected_since = [version.pk for version in decision.correction_chain if version.pk > first.pk]
-    versions = Decision.objects.filter(Q(agenda_item=item) | Q(pk__in=corrected_since))
+    versions = Decision.records.filter(Q(agenda_item=item) | Q(pk__in=corrected_since))
     earlier = list(versions.filter(pk__lt=decision.pk).for_the_public())
     return corrected_decisions.replace_decision(
         text,

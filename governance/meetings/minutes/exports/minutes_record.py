@@ -14,7 +14,7 @@ from governance.meetings.minutes import minutes_text, previous_minutes
 from governance.meetings.minutes.exports import minutes_shortfalls
 from governance.meetings.minutes.exports.standing_items import StandingItems
 from governance.models import AgendaItem, Condition, Decision, Interest, Meeting, MeetingAction
-from governance.models.decisions.decision import LaterStatus
+from governance.models.decisions.decision import Status
 from governance.models.hiding.reader import redacted
 from governance.rules import attendance as attendance_rules
 from governance.rules import exempt_information, quorum, voting
@@ -110,7 +110,7 @@ def load_agenda(meeting: Meeting) -> QuerySet[AgendaItem]:
     """Return the agenda items with their related rows, in a constant number of queries."""
     seats = "mover__person", "seconder__person"
     conditions = Prefetch("conditions", Condition.objects.for_the_public())
-    decisions = Decision.objects.exclude_replaced().with_later_status()
+    decisions = Decision.records.exclude_replaced()
     decisions = decisions.select_related("confirmation", "concerns__agenda_item", *seats)
     return (
         meeting.agenda.order_by("number")
@@ -235,7 +235,7 @@ def describe_corrections(decision: Decision) -> Iterator[Part]:
 
 
 def _note_later_correction(decision: Decision) -> Iterator[Part]:
-    if decision.later_status == LaterStatus.CORRECTED:
+    if decision.current.status == Status.CORRECTED:
         yield Paragraph("This record has since been corrected.")
 
 

@@ -126,7 +126,7 @@ class FactLoader:
         ended = [passage for passage in latest if passage.ended_at]
         if not ended:
             return {}
-        referrals = Decision.objects.still_valid().filter(
+        referrals = Decision.records.still_valid().filter(
             submission__passage__in=ended, outcome=Outcome.REFERRED_BACK, pin__isnull=False
         )
         referrals = referrals.select_related("body", "submission__passage").order_by("pk")
@@ -185,7 +185,7 @@ class FactLoader:
     @cached_property
     def decisions(self) -> dict[int | None, Decision]:
         """The decisions on the current submissions, by submission ID."""
-        decisions = Decision.objects.exclude_replaced().filter(submission__in=self.current_submissions.values())
+        decisions = Decision.records.exclude_replaced().filter(submission__in=self.current_submissions.values())
         decisions = decisions.select_related("body", "confirmation", "agenda_item__meeting").order_by("pk")
         return {decision.submission_id: decision for decision in decisions}
 

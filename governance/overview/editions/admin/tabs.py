@@ -49,7 +49,7 @@ def _text(facts: EditionFacts) -> dict[str, Any]:
     if facts.may_read:
         context["versions"] = versions.list_versions(facts.edition)
         if waiting and waiting.pin:
-            settled = Decision.objects.confirmed_or_imported()
+            settled = Decision.records.confirmed_or_imported()
             context["since_stage_before"] = text_diff.since_stage_before(settled, waiting, waiting.pin)
     return context
 
@@ -64,7 +64,7 @@ def _papers(facts: EditionFacts) -> dict[str, Any]:
 
 def _decisions(facts: EditionFacts) -> dict[str, Any]:
     """List every decision, including replaced ones. A decision's actions are on its own page."""
-    decisions = Decision.objects.filter(submission__passage__edition=facts.edition)
+    decisions = Decision.records.filter(submission__passage__edition=facts.edition)
     current = Condition.objects.filter(decision__in=decisions.latest_versions())
     conditions = []
     for condition in current.select_related("decision__body", "owner").order_by("due_on", "pk"):
@@ -72,7 +72,7 @@ def _decisions(facts: EditionFacts) -> dict[str, Any]:
         if condition.state == ConditionState.OPEN:
             names = ["list", "review", "discharge", *names]
         conditions.append((condition, action_registry.get_available("condition", condition, facts.by, names=names)))
-    listed = decisions.with_later_status().select_related("body", "confirmation", "replaced_by")
+    listed = decisions.select_related("body", "confirmation", "replaced_by")
     return {"decisions": listed.order_by("recorded_at", "pk"), "conditions": conditions}
 
 

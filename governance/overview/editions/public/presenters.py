@@ -90,7 +90,7 @@ def _find_latest_drafts(documents: list[Document], pending: list[Edition]) -> di
 
 def map_snapshot_urls(editions: Collection[Edition], *, consulted_on: Collection[Edition]) -> dict[int, str]:
     """Map snapshot IDs to a public page that shows them: a paper or decision on `editions`, or a consultation."""
-    decisions = Decision.objects.open().exclude_replaced().exclude_voided().filter(pin__edition__in=editions)
+    decisions = Decision.records.open().exclude_replaced().exclude_voided().filter(pin__edition__in=editions)
     papers = Paper.objects.public().filter(pin__edition__in=editions)
     consultations = Consultation.objects.public().filter(edition__in=consulted_on)
     # If several pages show one snapshot, the last here has the least else on it.

@@ -50,7 +50,7 @@ def test_clerk_can_import_a_meeting(demonstration, client):
 
 
 def test_demo_has_a_corrected_decision_and_action(demonstration):
-    assert Decision.objects.latest_versions().get(body__slug="nhs-commissioning-committee").corrected_on
+    assert Decision.records.latest_versions().get(body__slug="nhs-commissioning-committee").corrected_on
     assert corrections.get_public_corrections(MeetingAction.objects.all())
 
 
@@ -63,7 +63,7 @@ def test_scrutiny_has_an_officer_of_its_own(demonstration):
 
 
 def test_demo_has_a_called_in_key_decision(demonstration, client):
-    decision = Decision.objects.get(basis=Basis.INDIVIDUAL_EXECUTIVE, is_key=True)
+    decision = Decision.records.get(basis=Basis.INDIVIDUAL_EXECUTIVE, is_key=True)
     (call_in,) = decision.call_ins.all()
 
     assert decision.is_key
@@ -79,7 +79,7 @@ def test_demo_has_a_called_in_key_decision(demonstration, client):
 
 
 def test_exempt_delegated_decision_shows_only_its_public_summary(demonstration, client):
-    decision = Decision.objects.get(basis=Basis.INDIVIDUAL_EXECUTIVE, access=Access.EXEMPT)
+    decision = Decision.records.get(basis=Basis.INDIVIDUAL_EXECUTIVE, access=Access.EXEMPT)
 
     for url in (f"/decisions/{decision.pk}/", f"/decisions/{decision.pk}.json", "/decisions/", "/decisions.csv"):
         content = client.get(url).content.decode()

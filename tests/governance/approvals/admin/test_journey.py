@@ -107,7 +107,7 @@ def test_one_save_records_attendance_and_the_decision(cast, clerk, item):
     clerk.post(url("item", item.pk), decision_data(item, present=members))
 
     assert Meeting.objects.get().state == MeetingState.HELD
-    assert len(Decision.objects.get().counted) == len(members)
+    assert len(Decision.records.get().counted) == len(members)
 
 
 def test_an_inquorate_save_keeps_the_attendance_but_records_no_decision(cast, clerk, item):
@@ -115,7 +115,7 @@ def test_an_inquorate_save_keeps_the_attendance_but_records_no_decision(cast, cl
 
     response = clerk.post(url("item", item.pk), decision_data(item, present=members[:1]))
 
-    assert not Decision.objects.exists()
+    assert not Decision.records.exists()
     assert Meeting.objects.get().state == MeetingState.SCHEDULED
     assert item.meeting.attendance.filter(state="present").count() == 1
     assert "That it be approved." in response.text
@@ -127,9 +127,9 @@ def test_the_chairs_task_opens_a_page_that_confirms_only_when_posted(cast, editi
 
     assert address in chair.get(reverse("wagtailadmin_home")).text
     assert decision.wording in chair.get(address).text
-    assert not Decision.objects.confirmed_or_imported().exists()
+    assert not Decision.records.confirmed_or_imported().exists()
     chair.post(address, {"confirm": decision.pk})
-    assert Decision.objects.confirmed_or_imported().get() == decision
+    assert Decision.records.confirmed_or_imported().get() == decision
 
 
 def test_a_draft_warns_when_another_edition_is_awaiting_approval(cast, lead, edition):

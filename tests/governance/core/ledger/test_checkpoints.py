@@ -195,7 +195,7 @@ class TestDecisionProof:
         decide(wellbeing, edition)
         checkpoints.issue()
 
-        proven = [findings(download_record(client, each)) for each in Decision.objects.all()]
+        proven = [findings(download_record(client, each)) for each in Decision.records.all()]
 
         assert proven == [[], []]
 

@@ -250,7 +250,7 @@ class TestDeclaredActor:
             listed = ", ".join(f'"{name}"' for name in columns)
             with pytest.raises(DatabaseError, match="is part of the record"), transaction.atomic():
                 sql(f'INSERT INTO "{model._meta.db_table}" ({listed}) SELECT {listed} FROM "{model._meta.db_table}"')
-        assert Decision.objects.get() == decision
+        assert Decision.records.get() == decision
 
     def test_person_save_without_actor_is_rejected(self, send_board):
         send_board.clerk.user = send_board.chair.user

@@ -74,7 +74,7 @@ def test_decision_is_confirmed_from_signed_sheet(send_board):
         sheet=SimpleUploadedFile("signed.pdf", pdf("signed")),
     )
 
-    assert Decision.objects.get(pk=decision.pk).confirmation.sheet.name == "signed.pdf"
+    assert Decision.records.get(pk=decision.pk).confirmation.sheet.name == "signed.pdf"
 
 
 @pytest.mark.slow
@@ -187,7 +187,7 @@ def test_individual_executive_decision_is_recorded_corrected_and_confirmed():
         board_clerk.post(action_url("body", executive.body, "decide"), data)
     )
 
-    first = Decision.objects.get()
+    first = Decision.records.get()
     offered = officers.text(board_clerk.get(action_url("decision", first, "correct-record")))
     assert "That the lease be renewed." in offered
     assert "That the rent stays as it is." in offered
@@ -195,7 +195,7 @@ def test_individual_executive_decision_is_recorded_corrected_and_confirmed():
         board_clerk, "decision", first, "correct-record", **data | {"planned": planned.pk, "reason": "Wrong notice."}
     )
 
-    decision = Decision.objects.exclude_replaced().get()
+    decision = Decision.records.exclude_replaced().get()
     assert (decision.replaces, decision.is_key, decision.planned) == (first, True, planned)
     assert decision.conditions.get().owner_title == "Head of Property"
     named_first.refresh_from_db()
@@ -208,7 +208,7 @@ def test_individual_executive_decision_is_recorded_corrected_and_confirmed():
     )
     assert action_url("decision", decision, "confirm") in officers.text(browser.get(url))
     submit_action(browser, "decision", decision, "confirm")
-    assert Decision.objects.get(pk=decision.pk).confirmation.confirmed_by == councillor
+    assert Decision.records.get(pk=decision.pk).confirmation.confirmed_by == councillor
 
 
 @pytest.mark.slow
@@ -233,6 +233,6 @@ def test_submitted_edition_is_decided_between_meetings(send_board, board_clerk, 
         access="open",
     )
 
-    decision = Decision.objects.get()
+    decision = Decision.records.get()
     assert (decision.submission, decision.pin) == (submission, submission.pin)
     assert decision.title == str(submission.passage.edition.title)

@@ -73,10 +73,10 @@ def test_without_javascript_the_refused_page_offers_the_right_wording(send_board
         refused = post(outcome)
         wording = f"That “{item.submission.passage.edition.title}” {ending}"
         assert f"{wording}</textarea>" in refused.text
-        assert not Decision.objects.exists()
+        assert not Decision.records.exists()
     post("referred_back")
 
-    assert Decision.objects.get().wording == wording
+    assert Decision.records.get().wording == wording
 
 
 @pytest.mark.parametrize(

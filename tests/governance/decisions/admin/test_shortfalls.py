@@ -36,10 +36,10 @@ def test_the_clerk_gives_a_reason_which_the_chair_and_the_public_see(send_board,
 
     clerk.post(item_url, data)
     assert decision_form(item, data).has_error(*REQUIRED)
-    assert not Decision.objects.exists()
+    assert not Decision.records.exists()
 
     clerk.post(item_url, data | {f"item-{item.pk}-shortfall_reason": URGENCY_REASON})
-    decision = Decision.objects.get()
+    decision = Decision.records.get()
     statement = f"{NO_PAPERS_SHORTFALL} Reason given: {URGENCY_REASON}"
     assert f"{NO_PAPERS_SHORTFALL} Reason for the shortfall {URGENCY_REASON}" in officers.words(chair.get(meeting_url))
     assert statement in officers.words(
@@ -102,4 +102,4 @@ def test_discharging_a_condition_at_a_meeting_without_papers_needs_a_reason(send
         url, data | {"shortfall_reason": URGENCY_REASON}
     )
 
-    assert Decision.objects.get(kind=Decision.Kind.DISCHARGE).shortfall_reason == URGENCY_REASON
+    assert Decision.records.get(kind=Decision.Kind.DISCHARGE).shortfall_reason == URGENCY_REASON

@@ -151,7 +151,7 @@ def test_another_clerks_fix_keeps_the_recorder_and_the_call_in():
 
     recount.recount_decisions(meeting=item.meeting, by=other)
 
-    new = Decision.objects.get(replaces=first)
+    new = Decision.records.get(replaces=first)
     assert new.recorded_by == cabinet.clerk
     assert effective_dates.window(new) == effective_dates.window(first)
     assert effective_dates.is_suspended(new)
@@ -260,7 +260,7 @@ def test_correct_reinstates_a_decision_between_meetings_with_new_details():
         voided, title="A loan", clause="Part 4", public_title="A payment", public_wording="Agreed.", **private
     )
 
-    new = Decision.objects.get(replaces=voided)
+    new = Decision.records.get(replaces=voided)
     assert (new.title, new.authority, new.wording) == ("A loan", "Part 4", first.wording)
     assert new.is_kept_private
 

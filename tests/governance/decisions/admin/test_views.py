@@ -35,13 +35,13 @@ def test_the_clerk_records_and_the_chair_confirms(cast, clerk, item):
     assert "That it be approved." in officers.text(clerk.get(get_item_url(item)))
 
     recorded = clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_data(item), follow=True)
-    decision = Decision.objects.get()
+    decision = Decision.records.get()
     assert "The chair can confirm it now" in officers.text(recorded)
     assert f"{decision.outcome}, {decision.quorum['present']}" == "approved, 3"
 
     assert "Review and confirm decision" in officers.text(chair.get(get_item_url(item)))
     chair.post(reverse("governance_admin:decision-confirm", args=[decision.pk]), {"confirm": decision.pk})
-    assert Decision.objects.confirmed_or_imported().get() == decision
+    assert Decision.records.confirmed_or_imported().get() == decision
 
 
 @pytest.mark.slow
@@ -53,7 +53,7 @@ def test_the_clerk_is_told_that_nobody_can_confirm_where_there_is_no_chair(cast,
     recorded = clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_data(item), follow=True)
 
     shown = officers.text(recorded)
-    assert Decision.objects.exists()
+    assert Decision.records.exists()
     assert "The chair can confirm it now" not in shown
     assert shown.count("does not currently have a chair") == 2
 
@@ -63,9 +63,9 @@ def test_the_clerk_is_told_that_the_chair_confirms(cast, clerk, item):
     clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_data(item))
 
     shown = officers.text(clerk.get(get_item_url(item)))
-    pk = Decision.objects.get().pk
+    pk = Decision.records.get().pk
     rejected = clerk.post(reverse("governance_admin:decision-confirm", args=[pk]), {"confirm": pk}, follow=True)
 
     assert "must be confirmed by someone other than the person who recorded it" in shown
     assert "Only the chair" in officers.text(rejected)
-    assert not Decision.objects.confirmed_or_imported().exists()
+    assert not Decision.records.confirmed_or_imported().exists()

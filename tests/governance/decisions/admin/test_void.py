@@ -25,7 +25,7 @@ def test_void_in_admin(send_board):
     assert "This field is required" in officers.text(clerk.post(url, {"reason": " "}))
     clerk.post(url, {"reason": VOID_REASON})
 
-    assert Decision.objects.get(replaces=decision).reasons == VOID_REASON
+    assert Decision.records.get(replaces=decision).reasons == VOID_REASON
     after = officers.text(clerk.get(inspect_url))
     assert url not in after
     assert ">entered in error</a>. The later entry replaces it." in after

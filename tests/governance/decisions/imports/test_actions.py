@@ -48,7 +48,7 @@ def table(tmp_path):
 def test_import_stores_source_and_actual_recording_date(send_board, table):
     result = import_decisions(table=read_file(table(TABLE)), by=BY)
 
-    budget = Decision.objects.get(title="Dedicated Schools Grant 2019/20")
+    budget = Decision.records.get(title="Dedicated Schools Grant 2019/20")
     assert str(result) == "2 added, 0 changed, 0 unchanged, 0 gone, 0 refused"
     assert (budget.basis, budget.outcome, str(budget.decided_on)) == ("imported", Outcome.APPROVED, "2019-06-18")
     assert budget.source == MINUTES
@@ -69,7 +69,9 @@ def test_tables_as_clerks_save_them(send_board, name, expected):
 
     call_command("import_decisions", str(Path(__file__).parent / "data" / f"decisions-{name}.csv"))
 
-    assert list(Decision.objects.order_by("pk").values_list("decided_on", "minute_number", "wording")) == expected
+    assert (
+        list(Decision.records.order_by("pk").values_list("current__decided_on", "minute_number", "wording")) == expected
+    )
 
 
 def test_a_workbook_is_read():
@@ -111,7 +113,7 @@ def test_import_is_idempotent(send_board, table):
     again = import_decisions(table=read_file(table(TABLE)), by=BY)
 
     assert (again.added, again.unchanged) == (0, 2)
-    assert Decision.objects.count() == 2
+    assert Decision.records.count() == 2
 
 
 @pytest.mark.parametrize("minute", ["14.0", "1.40E+01", "\uff11\uff14"])
@@ -184,14 +186,14 @@ def test_body_is_found_by_former_name(send_board, table):
     registers.save_record(row=send_board.body, by=BY)
 
     assert import_decisions(table=read_file(table(TABLE)), by=BY).added == 2
-    assert set(Decision.objects.values_list("body", flat=True)) == {send_board.body.pk}
+    assert set(Decision.records.values_list("body", flat=True)) == {send_board.body.pk}
 
 
 def test_a_dry_run_leaves_nothing_behind(send_board, table):
     result = import_decisions(table=read_file(table(TABLE)), by=BY, dry_run=True)
 
     assert result.added == 2
-    assert not Decision.objects.exists()
+    assert not Decision.records.exists()
 
 
 def test_edition_is_found_by_title_or_slug(send_board, edition):
@@ -304,11 +306,11 @@ def test_interrupted_import_can_be_resumed(send_board, monkeypatch):
     with pytest.raises(KeyboardInterrupt):
         import_decisions(table=make_rows(10), by=BY, say=messages.append, progress=interrupt)
 
-    assert Decision.objects.count() == 3  # the first four rows without the third
+    assert Decision.records.count() == 3  # the first four rows without the third
     assert [line.split(":")[0] for line in messages] == ["refused line 4"]
     again = import_decisions(table=make_rows(10), by=BY)
     assert (again.added, again.unchanged, again.refused) == (6, 3, 1)
-    assert Decision.objects.count() == 9
+    assert Decision.records.count() == 9
     assert not integrity.verify().problems
 
 
@@ -345,7 +347,7 @@ def test_duplicate_rows_are_handled_alike_in_dry_run(send_board, monkeypatch, dr
 
     assert (result.added, result.unchanged, result.refused) == (2, 1, 1)
     assert messages == ["refused line 5: Line 3 has different details for the same decision. Keep the correct row."]
-    assert Decision.objects.count() == (0 if dry_run else 2)
+    assert Decision.records.count() == (0 if dry_run else 2)
 
 
 @pytest.mark.parametrize(("number_format", "shown"), [("mmm-yy", "March 2024"), ("yyyy", "2024")])
@@ -357,7 +359,7 @@ def test_no_day_is_invented_for_a_month_or_year(send_board, number_format, shown
         )
         assert import_decisions(table=read(file), by=BY).refused == refused
 
-    assert list(Decision.objects.values_list("decided_on", "date_stated")) == [(None, shown)]
+    assert list(Decision.records.values_list("current__decided_on", "date_stated")) == [(None, shown)]
 
 
 def test_link_is_the_source_and_hidden_rows_are_named(send_board):
@@ -369,7 +371,7 @@ def test_link_is_the_source_and_hidden_rows_are_named(send_board):
 
     import_decisions(table=read(file, warnings.append), by=BY)
 
-    assert sorted(Decision.objects.values_list("title", "source")) == [("Earlier", "Minutes"), ("New", MINUTES)]
+    assert sorted(Decision.records.values_list("title", "source")) == [("Earlier", "Minutes"), ("New", MINUTES)]
     assert warnings[0].endswith("left out: 4.")
 
 

@@ -62,7 +62,7 @@ def read_public_site(client, item):
         HISTORY_URL,
         "/forward-plan/",
     ]
-    for decision in Decision.objects.all():
+    for decision in Decision.records.all():
         url = decision.get_absolute_url()
         urls += [url, f"{url}text/", f"/decisions/{decision.pk}.json"]
     responses = [client.get(url) for url in urls]
@@ -121,7 +121,7 @@ def test_wrong_attendance_that_is_fixed_before_confirmation_is_never_public(clie
     attendance.record_attendance(
         meeting=item.meeting, membership=send_board.members[1], state=Attendance.State.APOLOGIES, by=send_board.clerk
     )
-    making.settle(send_board, fix(send_board, Decision.objects.unconfirmed().get()))
+    making.settle(send_board, fix(send_board, Decision.records.unconfirmed().get()))
 
     site = read_public_site(client, item)
     assert "NHS representative: apologies" in site
@@ -181,7 +181,7 @@ def test_minutes_publish_and_index_only_the_current_version(send_board, item, mo
 
     assert [each.summary for each in decision_search.build_public_documents(queued)] == [making.WORDING]
     later = fix(send_board, current, reasons="It is needed.")
-    assert set(Decision.objects.published()) == {current, later}
+    assert set(Decision.records.published()) == {current, later}
 
 
 @pytest.mark.slow
@@ -291,7 +291,7 @@ def test_a_decision_voided_before_publication_is_never_public(send_board):
 
     making.settle(send_board, delegated.void_decision(replaces=decision, reason=REASON, by=send_board.clerk))
 
-    assert not Decision.objects.published().exists()
+    assert not Decision.records.published().exists()
 
 
 @pytest.mark.slow

@@ -83,10 +83,10 @@ def test_decision_import_preview_lists_rejected_rows(cast, clerk):
     assert "1 added, 0 changed, 0 unchanged, 0 gone, 1 refused" in officers.text(tried)
     assert "refused line 3: body: “Nobody” was not found." in officers.text(tried)
     assert "<li>SEND Board, date not stated: approved, The plan</li>" in officers.text(tried)
-    assert not Decision.objects.exists()
+    assert not Decision.records.exists()
 
     officers.confirm_import(clerk, tried)
-    assert Decision.objects.get().title == "The plan"
+    assert Decision.records.get().title == "The plan"
 
 
 def test_unreadable_csv_is_rejected_at_preview(cast, clerk):

@@ -165,11 +165,11 @@ def test_what_is_sent_after_the_session_ended_can_be_sent_again(cast, item):
     signed_out = Client().post(url, sent)
     assert signed_out.status_code == 403
     assert "Resolved: that it be approved as amended." in officers.text(signed_out)
-    assert not Decision.objects.exists()
+    assert not Decision.records.exists()
 
     again = dict(re.findall(r'<input type="hidden" name="([^"]+)" value="([^"]*)">', signed_out.content.decode()))
     officers.signed_in(cast.clerk).post(url, again)
-    assert Decision.objects.get().wording == "Resolved: that it be approved as amended."
+    assert Decision.records.get().wording == "Resolved: that it be approved as amended."
 
 
 @pytest.mark.parametrize(("origin", "is_kept"), [("http://testserver", True), ("https://elsewhere.example", False)])

@@ -51,7 +51,7 @@ def test_import_creates_meeting_items_and_decisions(elsewhere):
     result = run_import(elsewhere, say=messages.append)
 
     meeting = Meeting.objects.get()
-    noted = Decision.objects.get()
+    noted = Decision.records.get()
     assert (result.items, result.decisions) == (3, 1)
     assert (meeting.state, meeting.place) == (MeetingState.REPORTED, "Diamond Room 2")
     assert f"{timezone.localtime(meeting.starts_at):%d %B %Y %H:%M}" == "18 June 2024 14:00"
@@ -90,7 +90,7 @@ def test_attendees_are_matched_to_current_members(elsewhere):
 def test_dry_run_counts_but_saves_nothing(elsewhere):
     assert run_import(elsewhere, dry_run=True).decisions == 1
     assert not Meeting.objects.exists()
-    assert not Decision.objects.exists()
+    assert not Decision.records.exists()
 
 
 def test_second_import_is_rejected(elsewhere):
@@ -143,7 +143,7 @@ def test_outcome_comes_only_from_the_resolution(elsewhere):
 
     run_import(elsewhere, (FILES / "meeting-outcome.xml").read_bytes(), say=messages.append)
 
-    assert list(Decision.objects.values_list("title", "outcome", "wording")) == [
+    assert list(Decision.records.values_list("title", "outcome", "wording")) == [
         ("Attendance plan", Outcome.APPROVED, "RESOLVED that the plan be agreed.")
     ]
     assert [line[:6] for line in messages if "not clear" in line] == ["Item 3"]
@@ -153,7 +153,7 @@ def test_outcome_comes_only_from_the_resolution(elsewhere):
 def test_escaped_html_is_published_as_text(elsewhere):
     run_import(elsewhere, (FILES / "meeting-escaped.xml").read_bytes())
 
-    assert Decision.objects.get().wording == "RESOLVED that the grants be approved."
+    assert Decision.records.get().wording == "RESOLVED that the grants be approved."
 
 
 @pytest.mark.parametrize("encode", [escape, str, "<![CDATA[{}]]>".format])
@@ -250,7 +250,7 @@ def test_published_item_numbers_are_shown(elsewhere, client):
 
     assert ">4a. Grants<" in page
     assert ">4.1. Grants<" in page
-    assert "item 4a" in client.get(Decision.objects.get(title="Grants").get_absolute_url()).text
+    assert "item 4a" in client.get(Decision.records.get(title="Grants").get_absolute_url()).text
 
 
 def test_restricted_item_is_not_stored(elsewhere, client):
@@ -268,7 +268,7 @@ def test_restricted_item_is_not_stored(elsewhere, client):
     assert "9. An item taken in private" in page
     assert "Grants" in page
     assert "Oakfield" not in f"{page}{list(meeting.items.values())}{list(LedgerPayload.objects.values())}"
-    assert not Decision.objects.exists()
+    assert not Decision.records.exists()
     assert any(line.startswith("Item 9 is restricted") for line in messages)
     assert "Linked documents are not imported. The file lists 1." in messages
 
@@ -362,5 +362,5 @@ def test_oversized_meeting_is_rejected(elsewhere, part):
 def test_invalid_character_reference_is_replaced(elsewhere, reference):
     run_import(elsewhere, MEETING_XML.replace(b"the report&amp;nbsp;be", b"the report " + reference + b"be"))
 
-    assert "the report" in Decision.objects.get().wording
-    assert "\N{REPLACEMENT CHARACTER}" in Decision.objects.get().wording
+    assert "the report" in Decision.records.get().wording
+    assert "\N{REPLACEMENT CHARACTER}" in Decision.records.get().wording

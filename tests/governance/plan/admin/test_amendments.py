@@ -16,7 +16,7 @@ def module_data(approved_plan_data):
 
 
 def test_the_lead_amends_the_plan_from_its_pages(lead, plan):
-    url, decision = reverse("plan_admin:add-action", args=[plan.priority.pk]), Decision.objects.first()
+    url, decision = reverse("plan_admin:add-action", args=[plan.priority.pk]), Decision.records.first()
     assert url in lead.get(reverse("plan_admin:year", args=[plan.year.pk])).text
 
     page = lead.post(

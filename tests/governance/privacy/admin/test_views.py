@@ -57,7 +57,7 @@ def test_an_erasure_is_asked_for_agreed_and_shown_with_its_receipt(protection, m
 
     second.post(action_url("erasure", request.pk, "approve"), {"checked": "on"})
 
-    assert SECRET not in Decision.objects.get().wording
+    assert SECRET not in Decision.records.get().wording
     shown = officers.text(second.get(reverse("governance_admin:erasure-receipt", args=[request.pk])))
     assert f"decision:{decision.pk}" in shown
     assert "Request by the data subject (UK GDPR, article 17)" in shown

@@ -140,7 +140,7 @@ def places_showing(client, data, *words):
     outputs = {url: answers.response_text(client.get(url)) for url in urls}
     inspection_pack.write(pack, timezone.localdate(), letterhead.get_letterhead(None))
     outputs["pack"] = answers.response_text(HttpResponse(pack.getvalue()))
-    outputs["search"] = repr(list(decision_search.build_documents(Decision.objects.all())))
+    outputs["search"] = repr(list(decision_search.build_documents(Decision.records.all())))
     outputs["report"] = repr(briefing_note.build(BoardReport.objects.get(), timezone.localdate()))
     outputs["next year"] = repr([(each.title, each.description) for each in PlanAction.objects.for_the_public()])
     return {place for place, text in outputs.items() if any(word in text.lower() for word in words)}

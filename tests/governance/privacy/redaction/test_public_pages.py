@@ -86,7 +86,7 @@ def test_withheld_text_is_at_no_public_url(client, officer, everything, to_come)
     assert urls_containing(after, "Withheld on")
     assert integrity.verify().problems == ()
     # The fact of the decision, its body and its date stay public.
-    decision = Decision.objects.get()
+    decision = Decision.records.get()
     assert decision.body.name in after[f"/decisions/{decision.pk}/"]
     assert format_date(timezone.localdate()) in after[f"/decisions/{decision.pk}/"]
 
@@ -231,7 +231,7 @@ def test_the_download_of_a_decision_and_the_export_hold_nothing_that_is_withheld
 def test_redactions_are_queried_once_per_request(client, officer, send_board):
     for day in range(1, 6):
         making.record(send_board, making.item(send_board, days_ago=day), wording=f"That number {day} be noted.")
-    redaction_actions.withhold(subject=Decision.objects.first(), ground=PERSONAL, by=officer)
+    redaction_actions.withhold(subject=Decision.records.first(), ground=PERSONAL, by=officer)
 
     with CaptureQueriesContext(connection) as asked:
         client.get("/decisions.json")

@@ -31,7 +31,7 @@ UNSAFE = {
     "aggregate": lambda: ITEMS.aggregate(Max("title")),
     "aggregate of a slice": lambda: ITEMS[:5].aggregate(Max("title")),
     "union": lambda: list(ITEMS.values_list(Value("item")).union(ITEMS.values_list("title"))),
-    "computed column": lambda: list(Decision.objects.values("quorum")),
+    "computed column": lambda: list(Decision.records.values("quorum")),
     "private column": lambda: list(Person.objects.values("email")),
     "ledger payload": lambda: list(LedgerEntry.objects.values("payload__canonical")),
 }

@@ -99,7 +99,7 @@ def another_edition(executive):
 
 
 def edition_of(decision):
-    return Decision.objects.get(pk=decision.pk).submission.passage.edition
+    return Decision.records.get(pk=decision.pk).submission.passage.edition
 
 
 def called_in(executive, decision, at, signed=("Ada", "Bayo"), grounds="No alternatives were weighed."):
@@ -392,7 +392,7 @@ class TestHearing:
         edition.refresh_from_db()
         assert again.concerns == published
         assert (edition.state, edition.effective_on) == (EditionState.IN_FORCE, may(20).date())
-        status = follow_up.for_decision(Decision.objects.get(pk=published.pk))
+        status = follow_up.for_decision(Decision.records.get(pk=published.pk))
         assert status.is_struck_through
         assert any(
             sentence.startswith("Not implemented: this decision was called in")

@@ -92,7 +92,7 @@ def log_engagement(cast, plan, number):
 def approve(cast, plan):
     with on(START):
         approval_rounds.adopt(cast, plan.year.edition)
-    return Decision.objects.latest("pk")
+    return Decision.records.latest("pk")
 
 
 def close_round(cast, plan):
@@ -135,7 +135,7 @@ def read_files(cast, plan, tmp_path):
         "highlight": highlight.build(save("highlight"), END),
         "round highlight": highlight.build(save("highlight", round=closed), END),
         "briefing note": briefing_note.build(save("briefing_note"), END),
-        "cover report": cover_report.for_submission(Decision.objects.latest("pk").submission),
+        "cover report": cover_report.for_submission(Decision.records.latest("pk").submission),
     }
     files = {name: formats.render(outline, letterhead, "docx") for name, outline in outlines.items()}
     _, files["plan workbook"] = plan_workbook.for_plan(plan.year.pk)
@@ -189,7 +189,7 @@ def test_no_public_output_holds_a_small_count(client, cast, plan, tmp_path, monk
         publish_outturn(year=plan.year, by=cast.lead)
         outputs = read_site(client) | read_files(cast, plan, tmp_path)
 
-    decision = Decision.objects.latest("pk")
+    decision = Decision.records.latest("pk")
     edition_url = plan.year.edition.get_absolute_url()
     with_figures = {f"{edition_url}download.docx", "/plan/indicators/plans.csv", f"/plan/{plan.year.slug}/outturn/"}
     with_figures |= {f"/decisions/{decision.pk}/text/", "round highlight", "plan workbook", "ledger"}

@@ -431,6 +431,6 @@ def test_correction_counts_from_when_it_was_recorded(case):
     decision = record_decision(case, offset=-3)
     correction = correct.correct_decision(decision=decision, wording="Agreed.", reason="Mistyped.", by=case.clerk)
 
-    assert Decision.objects.still_valid(in_force_from=days_from_today()).get() == decision
-    assert Decision.objects.still_valid(in_force_from=days_from_today(1)).get() == correction
+    assert Decision.records.still_valid(in_force_from=days_from_today()).get() == decision
+    assert Decision.records.still_valid(in_force_from=days_from_today(1)).get() == correction
     assert amendments.get_decisions_effective_at_start().get() == decision

@@ -64,7 +64,7 @@ def test_a_condition_is_discharged(send_board, wellbeing, edition, submission, b
         decided_by=send_board.chair.pk,
         decided_on=today(),
     )
-    recorded = Decision.objects.get(kind=Decision.Kind.DISCHARGE)
+    recorded = Decision.records.get(kind=Decision.Kind.DISCHARGE)
     assert "A letter." in officers.text(board_clerk.get(action_url("condition", owed, "re-record")))
     submit_action(
         board_clerk,
@@ -78,7 +78,7 @@ def test_a_condition_is_discharged(send_board, wellbeing, edition, submission, b
         decided_by=send_board.chair.pk,
         decided_on=today(),
     )
-    making.settle(send_board, Decision.objects.get(replaces=recorded))
+    making.settle(send_board, Decision.records.get(replaces=recorded))
 
     owed.refresh_from_db()
     assert (owed.state, owed.evidence) == (ConditionState.MET, "The letter of 3 March.")

@@ -172,7 +172,7 @@ def test_a_named_officer_returns_then_accepts_the_changes_without_the_clerk(cast
 
     assert CHANGED in making.pending_submission(edition).pin.html
     assert decision.conditions.get().discharge.to_be_noted.exists()
-    assert not Decision.objects.unconfirmed().exists()
+    assert not Decision.records.unconfirmed().exists()
     assert integrity.verify().is_whole
 
     slip = {"outcome": Outcome.REJECTED, "wording": "That condition 1 is not met.", "reason": "A slip."}
@@ -218,7 +218,7 @@ def test_an_older_condition_defaults_to_the_version_that_the_lead_locked(cast, c
 
     clerk.post(sign_off_url(decision), sign_off_data(cast, clerk, sign_off_url(decision)))
 
-    assert Decision.objects.get(kind=Decision.Kind.DISCHARGE).pin == amended
+    assert Decision.records.get(kind=Decision.Kind.DISCHARGE).pin == amended
 
 
 def test_a_plan_can_be_changed_but_goes_forward_only_as_signed_off(cast):

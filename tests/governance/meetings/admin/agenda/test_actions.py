@@ -129,7 +129,7 @@ def test_votes_mover_and_conditions_are_recorded_with_the_decision(clerk, item, 
         },
     )
 
-    decision = Decision.objects.get()
+    decision = Decision.records.get()
     assert (decision.votes_for, decision.votes_against, decision.mover) == (2, 1, members[0])
     condition = Condition.objects.get()
     assert (condition.text, condition.suspensive, condition.discharging) == (
@@ -147,7 +147,7 @@ def test_add_condition_works_without_javascript(clerk, item):
     assert f'name="item-{item.pk}-condition-TOTAL_FORMS" value="2"' in shown
     assert "Finance signs it off." in shown
     assert "Resolved: that it be approved." in shown
-    assert not Decision.objects.exists()
+    assert not Decision.records.exists()
 
 
 @pytest.mark.slow
@@ -157,7 +157,7 @@ def test_interest_without_member_is_rejected_and_input_preserved(clerk, item):
     assert response.status_code == 422
     for kept in ("Select the member who declared the interest.", "Works there", "Families asked."):
         assert kept in officers.text(response)
-    assert not Decision.objects.exists()
+    assert not Decision.records.exists()
 
 
 @pytest.mark.slow
@@ -225,7 +225,7 @@ def test_a_second_officer_confirms_from_the_signed_sheet(cast, clerk, item):
 
     officer = officers.signed_in(second, role="Governance officer")
     assert "Confirm from the signed sheet" in officers.text(officer.get(page(item.meeting)))
-    post_action(officer, Decision.objects.get(), "confirm-from-sheet", sheet=upload(b"signed"))
+    post_action(officer, Decision.records.get(), "confirm-from-sheet", sheet=upload(b"signed"))
 
     assert Confirmation.objects.get().sheet.name == "report.pdf"
 
@@ -236,7 +236,7 @@ def test_the_chair_is_sent_a_link(cast, clerk, item, django_capture_on_commit_ca
     assert response.status_code == 302
 
     with django_capture_on_commit_callbacks(execute=True):
-        post_action(clerk, Decision.objects.get(), "send-link", person=cast.chair.pk)
+        post_action(clerk, Decision.records.get(), "send-link", person=cast.chair.pk)
 
     assert mail.outbox[-1].to == [cast.chair.user.email]
 
@@ -244,9 +244,9 @@ def test_the_chair_is_sent_a_link(cast, clerk, item, django_capture_on_commit_ca
 def test_a_decision_is_published_from_the_item(clerk, item):
     record(clerk, item)
 
-    post_action(clerk, Decision.objects.get(), "publish")
+    post_action(clerk, Decision.records.get(), "publish")
 
-    assert DecisionNotice.objects.get().decision == Decision.objects.get()
+    assert DecisionNotice.objects.get().decision == Decision.records.get()
 
 
 @pytest.mark.slow
@@ -265,7 +265,7 @@ def test_external_record_needs_only_the_decision(cast, elsewhere, clerk):
         clerk, meeting, "record", address="https://moderngov.example.org/mgMinutes.aspx?MId=3", signed=upload(b"signed")
     )
 
-    assert Decision.objects.get().minute_number == "14"
+    assert Decision.records.get().minute_number == "14"
     meeting.refresh_from_db()
     assert meeting.official_record_url.endswith("MId=3")
     assert (meeting.minutes.get().signed.name, meeting.minutes.get().state) == ("report.pdf", "confirmed")

@@ -72,7 +72,7 @@ def test_nothing_can_be_recorded_before_the_meeting_starts(cast, clerk, submissi
     shown = officers.text(clerk.get(get_item_url(item)))
     clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_data(item, taken_at="", outcome="noted"))
 
-    assert not Decision.objects.exists()
+    assert not Decision.records.exists()
     assert Meeting.objects.get().state == MeetingState.SCHEDULED
     assert 'name="record"' not in shown
 
@@ -89,7 +89,7 @@ def test_saving_attendance_preserves_decision_input(clerk, item):
     assert "Families asked for it." in officers.text(response)
     assert 'value="approved" selected' in officers.text(response)
     assert "There is a problem" not in officers.text(response)
-    assert not Decision.objects.exists()
+    assert not Decision.records.exists()
 
 
 def test_blank_wording_is_rejected_and_input_preserved(clerk, item):
@@ -100,7 +100,7 @@ def test_blank_wording_is_rejected_and_input_preserved(clerk, item):
     assert response.status_code == 422
     assert "There is a problem" in officers.text(response)
     assert "Families asked for it." in officers.text(response)
-    assert not Decision.objects.exists()
+    assert not Decision.records.exists()
 
 
 @pytest.mark.slow
@@ -112,7 +112,7 @@ def test_concurrent_decision_is_reported_and_input_preserved(cast, clerk, item):
         decided_on=timezone.localdate(item.meeting.starts_at),
         by=cast.clerk,
     )
-    clock = timezone.localtime(Decision.objects.get().recorded_at)
+    clock = timezone.localtime(Decision.records.get().recorded_at)
 
     response = clerk.post(
         reverse("governance_admin:item", args=[item.pk]), decision_data(item, wording="As I heard it.")
@@ -121,20 +121,20 @@ def test_concurrent_decision_is_reported_and_input_preserved(cast, clerk, item):
     shown = officers.text(response)
     assert f"already recorded a decision on this item at {format_time(clock)}: approved" in shown
     assert "As I heard it." in shown
-    assert Decision.objects.count() == 1
+    assert Decision.records.count() == 1
 
 
 @pytest.mark.slow
 def test_decided_item_has_no_decision_form_and_refuses_a_second_decision(clerk, item):
     url = reverse("governance_admin:item", args=[item.pk])
     clerk.post(url, decision_data(item))
-    first = Decision.objects.get()
+    first = Decision.records.get()
 
     shown = officers.text(clerk.get(f"{get_item_url(item)}&record"))
     clerk.post(url, decision_data(item, outcome="noted", wording="That it be noted."))
 
     assert f'name="item-{item.pk}-outcome"' not in shown
-    assert Decision.objects.get() == first
+    assert Decision.records.get() == first
 
 
 @pytest.mark.slow
@@ -143,4 +143,4 @@ def test_invalid_decision_input_returns_422(clerk, item):
         response = clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_data(item, **data))
 
         assert response.status_code == 422, data
-        assert not Decision.objects.exists(), data
+        assert not Decision.records.exists(), data

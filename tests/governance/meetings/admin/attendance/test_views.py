@@ -158,7 +158,7 @@ def test_a_member_with_an_interest_who_left_does_not_count(clerk, item, members)
     assert "inquorate for this item, so it can only be noted or deferred." in shown
     assert "No NHS representative was present." in shown
     assert "Resolved: that it be approved." in shown
-    assert not Decision.objects.exists()
+    assert not Decision.records.exists()
 
 
 def test_a_stale_page_does_not_undo_a_corrected_interest(clerk, item, members):

@@ -53,7 +53,7 @@ def test_a_superseded_edition_leads_to_the_one_in_force(client, cast, adopted):
 
 @pytest.mark.slow
 def test_old_approval_links_to_replacement_edition(client, cast, adopted):
-    approval = Decision.objects.get(body__slug="send-board")
+    approval = Decision.records.get(body__slug="send-board")
     assert "Replaced by a later version" not in text_at(client, approval.get_absolute_url())
 
     with making.clock(timezone.now() + timedelta(days=400)):
@@ -91,7 +91,7 @@ def test_no_other_file_is_served(client, adopted, rest):
 
 
 def test_a_decision_says_what_was_decided_by_whom_and_on_which_text(client, adopted):
-    decision = Decision.objects.get(body__slug="send-board")
+    decision = Decision.records.get(body__slug="send-board")
 
     text = text_at(client, f"/decisions/{decision.pk}/")
 
@@ -104,7 +104,7 @@ def test_a_decision_says_what_was_decided_by_whom_and_on_which_text(client, adop
 
 
 def test_the_text_of_a_decision_comes_from_its_pin(client, adopted):
-    decision = Decision.objects.first()
+    decision = Decision.records.first()
 
     assert TEXT in text_at(client, f"/decisions/{decision.pk}/text/")
 
@@ -112,7 +112,7 @@ def test_the_text_of_a_decision_comes_from_its_pin(client, adopted):
 @pytest.mark.slow
 def test_a_decision_says_when_something_else_is_published_now(client, cast, adopted):
     adopt(cast, draft(cast, "Every child is heard twice.", slug="2030"))
-    decision = Decision.objects.filter(submission__passage__edition=adopted).first()
+    decision = Decision.records.filter(submission__passage__edition=adopted).first()
 
     assert "A different version is published now." in text_at(client, f"/decisions/{decision.pk}/")
 
@@ -128,7 +128,7 @@ def test_register_json_schema(client, adopted):
 
 
 def test_decision_json_schema(client, adopted):
-    record = client.get(f"/decisions/{Decision.objects.first().pk}.json").json()
+    record = client.get(f"/decisions/{Decision.records.first().pk}.json").json()
 
     assert {"wording", "basis", "quorum", "since"} <= set(record)
     assert record["fingerprint"] == Pin.objects.get().fingerprint
@@ -178,7 +178,7 @@ def test_unknown_url_returns_404(client, adopted, address):
 def test_nobody_is_named_beyond_their_public_form(client, cast, adopted):
     for membership in Membership.objects.all():
         assert membership.person.name not in membership.public_name
-    for decision in Decision.objects.all():
+    for decision in Decision.records.all():
         shown = text_at(client, f"/decisions/{decision.pk}/") + str(client.get(f"/decisions/{decision.pk}.json").json())
         for person in (cast.lead, cast.clerk, cast.chair):
             assert person.name not in shown
@@ -194,7 +194,7 @@ def test_decision_without_ledger_entry_is_hidden(client, cast, adopted):
         HISTORY_URL,
     ]
     before = [text_at(client, url) for url in urls]
-    known = Decision.objects.order_by("pk").last()
+    known = Decision.records.order_by("pk").last()
     forged = Decision(
         body=known.body,
         submission=known.submission,

@@ -207,7 +207,7 @@ def test_an_invented_edition_is_marked(client, cast):
 
     assert "Invented" in text_at(client, "/strategies/send-strategy/2026/")
     assert "Invented" in text_at(client, "/strategies/send-strategy/")
-    assert "Invented" in text_at(client, f"/decisions/{Decision.objects.first().pk}/")
+    assert "Invented" in text_at(client, f"/decisions/{Decision.records.first().pk}/")
 
 
 @pytest.mark.slow

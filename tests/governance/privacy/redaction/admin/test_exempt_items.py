@@ -255,7 +255,7 @@ def test_redacted_instance_cannot_be_saved(item):
 def test_ledger_checks_use_unredacted_values(item):
     with as_officer(OfficerRedactor(officers.account("nobody"))):
         assert integrity.verify().is_whole
-        assert chain.matches_ledger(Decision.objects.get())
+        assert chain.matches_ledger(Decision.records.get())
     assert LedgerEntry.objects.exists()
 
 

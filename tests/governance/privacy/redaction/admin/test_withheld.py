@@ -62,7 +62,7 @@ def test_authorised_officers_can_read_withheld_text(send_board, withheld, monito
 
     for url in (
         get_item_url(withheld),
-        reverse("governance_admin:record", args=["decision", Decision.objects.get().pk]),
+        reverse("governance_admin:record", args=["decision", Decision.records.get().pk]),
     ):
         assert SECRET in answers.response_text(client.get(url))
 
