@@ -774,7 +774,7 @@ def test_listing_later_status_takes_one_query(send_board, django_assert_num_quer
     revisit(send_board, first, RESCISSION)
 
     with django_assert_num_queries(1):
-        statuses = {each.pk: each.taken_back for each in Decision.records}
+        statuses = {each.pk: each.taken_back for each in Decision.records.all()}
 
     assert (statuses[first.pk], Decision.records.get(pk=first.pk).taken_back) == ("rescinded since", "rescinded since")
 
