@@ -32,7 +32,7 @@ class CmsConfig(AppConfig):
         from cms.redirects import signal_handlers as redirect_signal_handlers
         from cms.starter import review_dates as starter_review_dates
         from cms.translations import signal_handlers as translation_signal_handlers
-        from cms.weekly_email import signal_handlers as weekly_email_signal_handlers
+        from cms.weekly_email import personal_data as weekly_email_signal_handlers
         from signpost.caching import table_versions
         from signpost.database import sqlite_lookups
         from signpost.forms.checks import check_edit_forms

@@ -7,7 +7,7 @@ from wagtail.documents import urls as wagtaildocs_urls
 
 from cms import site, sitemaps, views
 from cms.accounts.views import sign_in_for_private_page
-from cms.admin import bulk_actions, replaced_reports, site_history
+from cms.admin import bulk_actions, reports
 from cms.media import views as media_views
 from cms.media.addresses import serve_document
 from cms.media.uploads import AccountView
@@ -19,8 +19,7 @@ handler500 = views.server_error
 
 # Views that replace Wagtail's, at the same URLs.
 _ADMIN_REPLACEMENTS: list[URLPattern | URLResolver] = [
-    path("reports/", include(replaced_reports)),
-    path("reports/", include(site_history)),
+    path("reports/", include(reports)),
     path("redirects/", include("cms.redirects.admin")),
     path("images/<int:image_id>/preview/<str:filter_spec>/", media_views.preview_image),
     path("account/", AccountView.as_view(), name="wagtailadmin_account"),

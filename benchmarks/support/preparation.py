@@ -10,8 +10,7 @@ from django.contrib.auth.hashers import PBKDF2PasswordHasher
 from django.utils import timezone
 
 from cms.models import JobRun, User
-from cms.operations.jobs.schedule import JOBS
-from cms.operations.jobs.timing import Every
+from cms.operations.jobs.schedule import JOBS, Every
 from search.models import CrisisContact
 
 

@@ -12,7 +12,7 @@ from django.urls import reverse
 
 from cms.accounts.audit import track_changes
 from cms.accounts.emails import get_password_link_days
-from cms.accounts.sign_in import session
+from cms.accounts.sign_in import second_factor
 from signpost.mail import AUTO_SUBMITTED
 
 
@@ -46,14 +46,14 @@ class AccountAdapter(DefaultAccountAdapter):
 
     def is_reauthentication_required(self, *, app: str) -> bool:
         """Accept a recent sign-in for managing a second factor, and a recent single sign-on for any change."""
-        is_enough = app == "allauth.mfa" or session.used_single_sign_on(self.request)
-        if is_enough and session.signed_in_recently(self.request):
+        is_enough = app == "allauth.mfa" or second_factor.used_single_sign_on(self.request)
+        if is_enough and second_factor.signed_in_recently(self.request):
             return False
         return bool(super().is_reauthentication_required(app=app))
 
     def get_reauthentication_methods(self, user: Any) -> list[dict[str, str]]:
         methods: list[dict[str, str]] = super().get_reauthentication_methods(user)
-        if user.is_authenticated and session.used_single_sign_on(self.request):
+        if user.is_authenticated and second_factor.used_single_sign_on(self.request):
             description = f"Sign in with {settings.OIDC_NAME}"
             methods.append({"id": "single_sign_on", "description": description, "url": reverse("single_sign_on")})
         return methods

@@ -20,16 +20,17 @@ from django.utils.functional import cached_property
 from wagtail.admin import messages
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import HeaderButton
-from wagtail.users.views import groups, users
+from wagtail.users.views import bulk_actions, groups, users
 
 from cms.accounts import emails, monitoring
 from cms.accounts.actions import reset_email_addresses
-from cms.accounts.audit import log_event, record_invitation, track_changes
+from cms.accounts.audit import log_event, record_invitation, set_active, track_changes
 from cms.accounts.forms import EditUserForm, InviteUserForm, UserForm
-from cms.accounts.permissions import can_manage
+from cms.accounts.monitoring import combine_emails
+from cms.accounts.permissions import can_change_roles, can_manage
 from cms.accounts.post_holders import selectors as post_holders
 from cms.accounts.post_holders import views as post_holder_views
-from cms.accounts.sign_in import recovery, session
+from cms.accounts.sign_in import recovery, second_factor
 from cms.models import User
 from signpost.forms.concurrent_edits import CONFLICT_CODE
 from signpost.screens.action_view import ActionView, Crumb
@@ -181,7 +182,7 @@ class SignInMethodsView(ManageAccountView):
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return {
             **super().get_context_data(**kwargs),
-            "has_second_factor": session.get_authenticator_id(self.object) is not None,
+            "has_second_factor": second_factor.get_authenticator_id(self.object) is not None,
             "link": SocialAccount.objects.filter(user=self.object).first(),
         }
 
@@ -264,3 +265,34 @@ class DeleteGroupView(groups.DeleteView):
 class GroupViewSet(StaffModelViewSet, groups.GroupViewSet):
     edit_view_class = EditGroupView
     delete_view_class = DeleteGroupView
+
+
+class AssignRoleBulkAction(bulk_actions.AssignRoleBulkAction):
+    def check_perm(self, obj: User) -> bool:
+        return can_change_roles(self.request.user, obj)
+
+    def get_execution_context(self) -> dict[str, Any]:
+        return {**super().get_execution_context(), "user": self.request.user}
+
+    @classmethod
+    def execute_action(cls, objects: list[User], *, role: Group, user: User, **kwargs: Any) -> tuple[int, int]:
+        with combine_emails():
+            for account in objects:
+                with track_changes(account, by=user):
+                    account.groups.add(role)
+        return len(objects), 0
+
+
+class SetActiveStateBulkAction(bulk_actions.SetActiveStateBulkAction):
+    def check_perm(self, obj: User) -> bool:
+        return can_manage(self.request.user, obj)
+
+    @classmethod
+    def execute_action(cls, objects: list[User], *, mark_as_active: bool, user: User, **kwargs: Any) -> tuple[int, int]:
+        with combine_emails():
+            for account in objects:
+                set_active(account, is_active=mark_as_active, by=user)
+        return len(objects), 0
+
+
+BULK_ACTIONS = (AssignRoleBulkAction, SetActiveStateBulkAction)

@@ -7,7 +7,7 @@ from django.urls import reverse
 from wagtail import hooks
 
 from cms.accounts import audit, home_tasks
-from cms.accounts.bulk_actions import BULK_ACTIONS
+from cms.accounts.admin import BULK_ACTIONS
 from signpost import features
 
 hooks.register("register_log_actions", audit.register_log_actions)

@@ -10,10 +10,9 @@ from django.db.models.signals import pre_delete
 from django.http import HttpRequest
 from wagtail.log_actions import get_active_log_context
 
-from cms.accounts import monitoring
-from cms.accounts.acting_clerks import actions as acting_clerks
+from cms.accounts import acting_clerks, monitoring
 from cms.accounts.audit import log_event, record_change, record_sign_in_change
-from cms.accounts.sign_in import session
+from cms.accounts.sign_in import second_factor
 from cms.models import User
 from governance.core.ledger.actors import Actor
 from governance.models import Appointment, Membership
@@ -23,13 +22,13 @@ from signpost.dates import format_date
 
 def on_signed_in(request: HttpRequest, user: User, **kwargs: Any) -> None:
     single_sign_on = "sociallogin" in kwargs
-    session.record_sign_in(request, single_sign_on=single_sign_on)
+    second_factor.record_sign_in(request, single_sign_on=single_sign_on)
     if single_sign_on:
         log_event(user, "account.sign_in", f"Signed in with {settings.OIDC_NAME}", by=user)
 
 
 def on_authenticator_used(request: HttpRequest, user: User, **kwargs: Any) -> None:
-    session.record_second_factor(request, user)
+    second_factor.record_second_factor(request, user)
 
 
 def on_authenticator_added(user: User, authenticator: Authenticator, **kwargs: Any) -> None:

@@ -6,13 +6,13 @@ from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 from wagtail import hooks
 
-from cms.admin import bulk_publish, dashboard, home_tasks, index_pages, menu, page_approval
+from cms.admin import bulk_publish, dashboard, menu, page_approval
 from signpost import features
 
 features.admin_urls.add(
-    path("reports/", index_pages.show_reports, name="reports-index"),
-    path("settings/", index_pages.show_settings, name="settings-index"),
-    path("more/", index_pages.show_more, name="more-index"),
+    path("reports/", menu.show_reports, name="reports-index"),
+    path("settings/", menu.show_settings, name="settings-index"),
+    path("more/", menu.show_more, name="more-index"),
 )
 
 # Last, because these move entries into submenus, where another hook would not find them.
@@ -28,7 +28,7 @@ hooks.register("construct_homepage_panels", dashboard.remove_author_panels)
 hooks.register("construct_homepage_summary_items", dashboard.remove_site_summary, order=1000)
 
 features.add_viewsets(page_approval.OrdinaryPageViewSet())
-features.add_tasks(home_tasks.get_tasks)
+features.add_tasks(page_approval.get_tasks)
 # After Wagtail's own, which it replaces.
 hooks.register("register_bulk_action", bulk_publish.PublishBulkAction, order=1)
 hooks.register("before_edit_page", page_approval.show_review_screen)

@@ -1,12 +1,16 @@
-"""Arrange the sidebar, and the sections of the More, Settings and Reports pages."""
+"""Arrange the sidebar, and list the other menu entries on the More, Settings and Reports pages."""
 
 from collections.abc import Callable
+from operator import attrgetter
 
-from django.http import HttpRequest
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
 from django.urls import reverse
-from wagtail.admin.menu import Menu, MenuItem, SubmenuMenuItem, admin_menu
+from django.views.decorators.http import require_safe
+from wagtail.admin.menu import Menu, MenuItem, SubmenuMenuItem, admin_menu, reports_menu, settings_menu
 
 from cms.admin.role_menus import split_by_role
+from signpost.screens.action_view import build_breadcrumbs
 
 _INDEX_PAGES = {"reports": "reports-index", "settings": "settings-index"}
 PAGES_AND_MEDIA = ("explorer", "images", "documents", "snippets", "forms")
@@ -25,7 +29,7 @@ def arrange_main_menu(request: HttpRequest, items: list[MenuItem]) -> None:
     items.append(MenuItem("Help", reverse("help"), icon_name="help", order=11000))
 
 
-def list_more_items(request: HttpRequest) -> list[MenuItem]:
+def _list_more_items(request: HttpRequest) -> list[MenuItem]:
     shown = [item for item in admin_menu.registered_menu_items if item.is_shown(request)]
     _, more = _split_main_menu(request, shown)
     _move_to_submenu(more, lambda item: item.name in PAGES_AND_MEDIA, "Pages and media", icon="image", order=300)
@@ -81,3 +85,38 @@ def _move_to_submenu(
     if moved := [item for item in items if belongs(item)]:
         items[:] = [item for item in items if item not in moved]
         items.append(SubmenuMenuItem(label, Menu(items=moved), icon_name=icon, order=order))
+
+
+@require_safe
+def show_reports(request: HttpRequest) -> HttpResponse:
+    return _render_index(request, "Reports", reports_menu.menu_items_for_request(request))
+
+
+@require_safe
+def show_settings(request: HttpRequest) -> HttpResponse:
+    return _render_index(request, "Settings", settings_menu.menu_items_for_request(request))
+
+
+@require_safe
+def show_more(request: HttpRequest) -> HttpResponse:
+    return _render_index(request, "More", _list_more_items(request))
+
+
+def _render_index(request: HttpRequest, title: str, items: list[MenuItem]) -> HttpResponse:
+    sections = _list_sections(request, "General", items)
+    context = {"header_title": title, "breadcrumbs_items": build_breadcrumbs(title), "sections": sections}
+    return render(request, "wagtailadmin/home/menu_index.html", context)
+
+
+def _list_sections(request: HttpRequest, heading: str, items: list[MenuItem]) -> list[tuple[str, list[MenuItem]]]:
+    """Return a heading and links for the menu, then for each submenu."""
+    links = []
+    sections = []
+    for item in sorted(items, key=attrgetter("order")):
+        if isinstance(item, SubmenuMenuItem):
+            sections += _list_sections(request, item.label, item.menu.menu_items_for_request(request))
+        else:
+            links.append(item)
+    if links:
+        sections.insert(0, (heading, links))
+    return sections

@@ -1,18 +1,23 @@
-"""Show a submitted page to its reviewers, and warn its editor if nobody can approve it."""
+"""Page approval: the reviewers' screen and tasks, and a warning to an editor whose page nobody can approve."""
 
+from collections.abc import Iterator
 from datetime import datetime
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils import timezone
 from wagtail.admin import messages
 from wagtail.admin.views.pages.workflow import WorkflowActionView
-from wagtail.models import Page
+from wagtail.models import Page, Task, TaskState, WorkflowState
 
 from cms.models.approval import NO_APPROVER, PageApprovalTask
+from governance.models import BoardStageTask
+from signpost.caching.lookups import cache_until_changed
 from signpost.dates import format_date_time
-from signpost.pages.approval import is_approval_required
+from signpost.home.tasks import Group, TaskRow
+from signpost.pages.approval import PageApprovalMixin, is_approval_required
 from signpost.pages.comparison import compare_pages
 from signpost.pages.publishing import PageRefusedError
 from signpost.pages.viewsets import BasePageViewSet
@@ -82,3 +87,29 @@ class OrdinaryPageViewSet(BasePageViewSet):
 
     name = "ordinary_pages"
     workflow_action_view_class = _ReviewActionView
+
+
+def get_tasks(user: Any) -> Iterator[TaskRow]:
+    if not _are_pages_reviewed():
+        return
+    for state in TaskState.objects.reviewable_by(user).order_by("started_at"):
+        page = state.revision.content_object
+        if isinstance(page, Page) and state.task.specific.get_actions(page, user):
+            # Its editor can do nothing with the page until then.
+            yield _build_row(Group.URGENT, "Approve a page", "Review page", page)
+    returned = WorkflowState.objects.filter(status=WorkflowState.STATUS_NEEDS_CHANGES, requested_by=user)
+    for state in returned.order_by("created_at"):
+        page = state.content_object
+        # A draft that a board returns has its own task.
+        if isinstance(page, Page) and isinstance(page.specific_deferred, PageApprovalMixin):
+            yield _build_row(Group.DUE_SOON, "Make a reviewer’s changes to a page", "Edit page", page)
+
+
+@cache_until_changed
+def _are_pages_reviewed() -> bool:
+    """Return false if the only workflows mirror the boards, whose steps have their own tasks."""
+    return bool(Task.objects.filter(active=True).exclude(pk__in=BoardStageTask.objects.all()).exists())
+
+
+def _build_row(group: Group, title: str, button: str, page: Page) -> TaskRow:
+    return TaskRow(group, title, page.draft_title, button, reverse("wagtailadmin_pages:edit", args=[page.pk]))

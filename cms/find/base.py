@@ -12,8 +12,7 @@ from typing import Any
 
 from django.db.models import Q, QuerySet
 
-from cms.find.query import Query, Term
-from cms.find.text import remove_notices
+from cms.find.query import Query, Term, remove_notices
 from governance.core.ledger.serializers import subject_of
 from governance.core.permissions import PERMISSION
 from governance.core.redaction.permissions import OfficerRedactor, redactor_for

@@ -5,8 +5,7 @@ from collections.abc import Iterator
 from django.db.models import Max, Q, QuerySet
 
 from cms.find.base import PRIVATE_LABEL, GovernanceSource, Hit, TableSource
-from cms.find.query import Query, Term
-from cms.find.text import strip_markup
+from cms.find.query import Query, Term, strip_markup
 from governance.core.ledger import visibility
 from governance.core.redaction.permissions import can_read_draft
 from governance.documents.approval_status import BEGUN, get_public_access_by_edition

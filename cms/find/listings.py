@@ -10,8 +10,7 @@ from django.urls import reverse
 from django.utils.http import urlencode
 
 from cms.find.base import Hit, TableSource
-from cms.find.query import Term
-from cms.find.text import remove_notices
+from cms.find.query import Term, remove_notices
 from localoffer.listing_fields import FIELDS
 from localoffer.models import (
     Contact,

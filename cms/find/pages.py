@@ -10,8 +10,7 @@ from wagtail.fields import RichTextField
 from wagtail.models import Page, Revision
 
 from cms.find.base import Hit, Source
-from cms.find.query import Query
-from cms.find.text import strip_markup
+from cms.find.query import Query, strip_markup
 from governance.core.redaction.permissions import redactor_for
 from governance.documents.pages import GovernedPage
 from governance.documents.permissions import PagePolicy

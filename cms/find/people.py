@@ -1,16 +1,20 @@
-"""Search the people in the governance register, and user accounts."""
+"""Search the people in the governance register, user accounts, and the contacts that appear on many pages."""
 
 from collections.abc import Iterator
 
+from django.contrib.admin.utils import quote
 from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils.http import urlencode
 
-from cms.find.base import GovernanceSource, Hit, TableSource
+from cms.find.base import GovernanceSource, Hit, Source, TableSource
 from cms.find.query import Query
+from cms.integrations.site_details import get_main_contact
 from cms.models import User
 from governance.models import Person
+from localoffer.models import SharedContact
 from search.lib.analysis import fold
+from search.models import CrisisContact
 
 
 def _add_plain_spelling(name: str) -> str:
@@ -47,3 +51,50 @@ class AccountSource(TableSource):
     def build_hit(self, row: User) -> Hit:
         url = f"{reverse('wagtailusers_users:index')}?{urlencode({'q': row.email})}"
         return Hit(title=str(row), url=url, name=row.get_full_name(), texts=[row.email], details=["User account"])
+
+
+class MainContactSource(Source):
+    """The site's own contact details, which everyone can read in its footer."""
+
+    def iter_hits(self, query: Query) -> Iterator[Hit]:
+        contact = get_main_contact()
+        url = "/"
+        if self.user.has_perm("cms.change_sitesettings"):
+            url = reverse("wagtailsettings:edit", args=["cms", "sitesettings"])
+        title = "Main phone number and contact details"
+        yield Hit(
+            title=title,
+            url=url,
+            name=title,
+            texts=[contact.phone, contact.email, contact.address],
+            details=[contact.phone, "Shown in the site’s footer"],
+        )
+
+
+class SharedContactSource(Source):
+    def is_available(self) -> bool:
+        return bool(self.user.has_perm("localoffer.change_sharedcontact"))
+
+    def iter_hits(self, query: Query) -> Iterator[Hit]:
+        for contact in SharedContact.objects.all():
+            yield Hit(
+                title=contact.name,
+                url=reverse("contacts:edit", args=[quote(contact.pk)]),
+                name=contact.name,
+                texts=[contact.phone, contact.email, contact.url, contact.address],
+            )
+
+
+class CrisisContactSource(Source):
+    def is_available(self) -> bool:
+        return bool(self.user.has_perm("search.change_crisiscontact"))
+
+    def iter_hits(self, query: Query) -> Iterator[Hit]:
+        for contact in CrisisContact.objects.all():
+            yield Hit(
+                title=contact.name,
+                url=reverse("crisis_contacts:edit", args=[quote(contact.pk)]),
+                name=contact.name,
+                texts=[contact.phone, contact.text, contact.url],
+                details=["Crisis contact"],
+            )

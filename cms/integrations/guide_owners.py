@@ -6,8 +6,8 @@ from typing import Any
 from django.utils.html import linebreaks, urlize
 
 from cms.models import StarterRecord
+from cms.starter import answers
 from cms.starter.actions import change_page
-from cms.starter.local_details import answers
 from governance.models.hiding.matching import TextMatcher
 from governance.privacy.subject_access import Period, SearchMatch
 from localoffer.models import GuideCheck, GuideOwner, GuidePage

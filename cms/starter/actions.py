@@ -10,7 +10,7 @@ from wagtail.models import Page
 
 from cms.models import StarterRecord
 from cms.starter import builder, documents, local_section, permissions
-from cms.starter.local_details.answers import copy_answers
+from cms.starter.answers import copy_answers
 from cms.starter.local_section import Block
 from cms.starter.selectors import StarterPage
 from localoffer.imports.term_mapping import Terms

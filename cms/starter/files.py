@@ -1,4 +1,4 @@
-"""Read the starter files, which are Markdown with front matter."""
+"""Read the starter files, which are Markdown with front matter, and order them for an editor to read."""
 
 from dataclasses import dataclass
 from functools import cache, cached_property
@@ -18,6 +18,10 @@ NOTICE = (
     "An AI model wrote the starter pages. They have had no legal or clinical review, and no translator has checked "
     "the translations. Your council is responsible for what it publishes."
 )
+FIRST = "Read these first"
+OUTLINES = "Outlines"
+_KINDS = {"topics": "Topic pages", "guides": "More guides", "pages": "Other pages", "translations": "Translations"}
+_HEADINGS = [FIRST, *_KINDS.values(), OUTLINES]
 
 
 @dataclass(frozen=True)
@@ -65,3 +69,26 @@ def read_outline_keys() -> frozenset[str]:
 def read_age_guides() -> dict[str, list[str]]:
     """Return the slugs of the key guides, by the slug of their age page."""
     return dict(yaml.safe_load((FOLDER / "age_guides.yaml").read_text("utf-8")))
+
+
+@cache
+def read_first_keys() -> tuple[str, ...]:
+    return tuple(yaml.safe_load((FOLDER / "read_first.yaml").read_text("utf-8")))
+
+
+def get_reading_group(file: StarterFile) -> str:
+    """Return the file's group. Those that most families need come first, and outlines last."""
+    if file.key in read_first_keys():
+        return FIRST
+    if file.key in read_outline_keys():
+        return OUTLINES
+    return _KINDS[file.kind]
+
+
+def get_reading_positions() -> dict[str, tuple[int, int]]:
+    """Return a value to sort by, for each file's key. Further guides follow the order of the topics that list them."""
+    all_files = read_files()
+    topics = [file for file in all_files if file.kind == "topics"]
+    key_guides = [f"guides/{slug}" for topic in topics for slug in topic.fields.get("guides", [])]
+    keys = [*read_first_keys(), *key_guides, *(file.key for file in all_files)]
+    return {file.key: (_HEADINGS.index(get_reading_group(file)), keys.index(file.key)) for file in all_files}

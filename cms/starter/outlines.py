@@ -6,8 +6,8 @@ from wagtail.models import Page
 
 from cms.models import StarterRecord
 from cms.starter import files
+from cms.starter.answers import get_answer, get_questions, read_prompts
 from cms.starter.files import read_outline_keys
-from cms.starter.local_details.answers import get_answer, get_questions, read_prompts
 from cms.starter.selectors import StarterPage
 from localoffer.coverage.selectors import Outline
 from localoffer.models import GuidePage

@@ -3,7 +3,7 @@
 import re
 from typing import Any
 
-from cms.starter.local_details.answers import get_answer, get_questions
+from cms.starter.answers import get_answer, get_questions
 from cms.starter.selectors import StarterPage
 from signpost.comparison.word_diff import Piece, diff_words
 

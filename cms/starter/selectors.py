@@ -8,7 +8,7 @@ from wagtail.models import Page, WorkflowState
 
 from cms.models import StarterRecord
 from cms.safety_advice.corrections import read_corrections
-from cms.starter import files, reading_order
+from cms.starter import files
 from cms.starter.files import StarterFile
 from localoffer.lib.safe_markdown import to_html
 
@@ -120,7 +120,7 @@ def get_progress() -> Progress:
             progress.left_out.append(file)
         else:
             progress.pages.append(StarterPage(file, record, record.page, str(record.page.pk) in submitted))
-    positions = reading_order.get_positions()
+    positions = files.get_reading_positions()
     progress.pages.sort(key=lambda starter: positions[starter.file.key])
     return progress
 

@@ -14,9 +14,8 @@ from wagtail.admin.auth import user_passes_test
 from cms.admin.page_approval import warn_if_no_approver
 from cms.starter import actions, permissions, presenters
 from cms.starter.files import NOTICE
-from cms.starter.local_details.actions import save_answers
-from cms.starter.local_details.forms import LocalDetailsForm
-from cms.starter.local_details.selectors import get_local_details
+from cms.starter.forms import LocalDetailsForm
+from cms.starter.local_details import get_local_details, save_answers
 from cms.starter.selectors import Progress, StarterPage, get_progress
 from signpost.pages.approval import is_approval_required
 from signpost.screens.action_view import ActionView, Crumb

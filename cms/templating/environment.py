@@ -1,6 +1,6 @@
 """The Jinja environment for public pages: GOV.UK macros, global functions and filters."""
 
-from collections.abc import Callable, MutableMapping
+from collections.abc import Callable, Mapping, MutableMapping
 from functools import lru_cache
 from typing import Any, TypeVar
 
@@ -21,8 +21,7 @@ from cms.alerts.selectors import get_alert_banners
 from cms.models import SiteSettings
 from cms.news import presenters as news
 from cms.templating import filters, navigation
-from cms.templating.components import render_cached
-from cms.templating.linkify import linkify_contacts
+from cms.templating.filters import linkify_contacts
 from cms.templating.metadata import page_metadata
 from cms.translations import selectors as translations
 from cms.translations.versions.presenters import build_version_label
@@ -54,6 +53,11 @@ from search.languages.interpreter import get_interpreter_line
 from signpost.blocks import contents
 from signpost.blocks.links import remove_dead_links
 
+MAX_CACHED_COMPONENTS = 256
+
+Macro = Callable[[Mapping[str, Any]], str]
+
+_rendered: dict[tuple[Macro, str], str] = {}
 CACHE_KEY = "cms.site-settings"
 
 T = TypeVar("T")
@@ -206,3 +210,13 @@ def environment(**options: Any) -> Environment:
     env.globals.update(template_globals)
     env.filters.update(filters.FILTERS | {"linkify_contacts": linkify_contacts, "remove_dead_links": remove_dead_links})
     return env
+
+
+def render_cached(macro: Macro, params: Mapping[str, Any]) -> str:
+    """Return `macro(params)`. The parameters must be plain data, and must say nothing about the visitor."""
+    key = (macro, repr(params))
+    if (html := _rendered.get(key)) is None:
+        if len(_rendered) >= MAX_CACHED_COMPONENTS:
+            _rendered.clear()
+        html = _rendered[key] = macro(params)
+    return html

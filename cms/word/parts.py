@@ -1,17 +1,22 @@
 """Split the Word reader's HTML into parts, each of which is a block or one paragraph of a text block."""
 
 from collections.abc import Iterator
+from copy import copy
 from dataclasses import dataclass
 from typing import Any
 
 from bs4 import Tag
+from bs4.element import PageElement
 
-from cms.word.items import split_item
-from cms.word.tables import flatten_nested_tables, read_table
 from signpost.blocks.media import MAX_EASY_READ_LENGTH
+from signpost.blocks.tables import MERGE_LEFT, MERGE_UP
+from signpost.exports.page_text import PARAGRAPH_NUMBER
+from signpost.tables.html_grid import place_cells
 from signpost.word.notices import Notices
 from signpost.word.text import get_plain_text
 
+# Longer text is hard to edit in a plain cell, which has one line.
+MAX_PLAIN_LENGTH = 80
 # The type of a part that stands for a block of the existing draft. Its value is the block's ID.
 KEPT = "kept"
 _AUTHOR = "p[data-part=author]"
@@ -107,7 +112,7 @@ def _read_text(tag: Tag, notices: Notices) -> Part:
                 notices.add("heading_link", get_plain_text(tag))
             return Part("heading", get_plain_text(tag))
         case "table":
-            flatten_nested_tables(tag, notices)
+            _flatten_nested_tables(tag, notices)
             return Part("table", read_table(tag))
         case "div":
             return Part("callout", {"style": "information", "text": tag.decode_contents()})
@@ -163,3 +168,96 @@ def _read_easy_read_row(row: Tag) -> dict[str, str] | None:
 
 def _has_text(cell: Tag) -> bool:
     return bool(cell.get_text().strip())
+
+
+def split_item(item: Tag, *, starts_with_number: bool = False) -> tuple[str, str]:
+    """Return the bold opening words, or else the first line, and then the rest. Both are plain text."""
+    nodes = _find_bold_opening(item, starts_with_number) or _find_first_line(item)
+    opening = Tag(name="p")
+    opening.extend([copy(node) for node in nodes])
+    title = get_plain_text(opening)
+    return title, get_plain_text(item).removeprefix(title).strip()
+
+
+def get_number(text: str) -> str:
+    """Return the number or letter that starts a paragraph, such as "4.2" or "(a)", or else an empty string."""
+    match = PARAGRAPH_NUMBER.match(f"{text.lower()} ")
+    return text[: match.end()].strip() if match else ""
+
+
+def _find_bold_opening(item: Tag, starts_with_number: bool) -> list[PageElement]:
+    nodes: list[PageElement] = []
+    has_bold_words = False
+    for node in item.contents:
+        text = node.text.strip()
+        is_number = starts_with_number and text == get_number(text)  # often not bold
+        has_words = bool(text) and not is_number
+        is_bold = isinstance(node, Tag) and node.name == "b"
+        if has_words and not is_bold:
+            break
+        nodes.append(node)
+        has_bold_words |= has_words
+    return nodes if has_bold_words else []
+
+
+def _find_first_line(item: Tag) -> list[PageElement]:
+    end = item.find(["br", "ul", "ol"], recursive=False)
+    return item.contents[: item.index(end)] if end else item.contents
+
+
+def read_table(table: Tag) -> dict[str, Any]:
+    rows = _read_grid(table)
+    caption = table.find("caption")
+    # A column heading is plain text, so one with a link or struck-out words stays in the body.
+    has_headings = table.find("th") and not table.select_one("th a, th s")
+    headings = rows.pop(0) if has_headings else [""] * len(rows[0])
+    rich = [any(_needs_rich_text(row[x]) for row in rows) for x in range(len(headings))]
+    return {
+        "caption": get_plain_text(caption) if caption else "",
+        "columns": [
+            {"type": "rich" if rich[x] else "text", "heading": _as_text(heading)} for x, heading in enumerate(headings)
+        ],
+        "rows": [{"values": [(_as_html if rich[x] else _as_text)(cell) for x, cell in enumerate(row)]} for row in rows],
+    }
+
+
+def _flatten_nested_tables(table: Tag, notices: Notices) -> None:
+    for inner in reversed(table.find_all("table")):
+        notices.add("nested_table", get_plain_text(inner))
+        for cell in inner.find_all(["td", "th"]):
+            if cell.find_next_sibling():
+                cell.append("|")
+        for tag in inner.find_all(["thead", "tbody", "td", "th", "p", "ul", "ol", "li"]):
+            tag.append(" ")
+            tag.unwrap()
+        for row in inner.find_all(["tr", "caption"]):
+            row.name = "p"
+        inner.unwrap()
+
+
+def _read_grid(table: Tag) -> list[list[Tag | str]]:
+    """Return equally long rows, with a marker in each position that a merged cell covers."""
+    rows = table.find_all("tr")
+    cells: dict[tuple[int, int], Tag | str] = {}
+    for (y, x), placed in place_cells(rows).items():
+        if y > placed.rows.start:
+            cells[y, x] = MERGE_UP
+        elif x > placed.columns.start:
+            cells[y, x] = MERGE_LEFT
+        else:
+            cells[y, x] = placed.tag
+    # Word adds grid columns where borders do not quite line up. No cell starts in those.
+    columns = sorted({x for (_, x), cell in cells.items() if isinstance(cell, Tag)})
+    return [[cells.get((y, x), "") for x in columns] for y in range(len(rows))]
+
+
+def _needs_rich_text(cell: Tag | str) -> bool:
+    return isinstance(cell, Tag) and (len(cell.find_all()) > 1 or len(cell.get_text()) > MAX_PLAIN_LENGTH)
+
+
+def _as_text(cell: Tag | str) -> str:
+    return get_plain_text(cell) if isinstance(cell, Tag) else cell
+
+
+def _as_html(cell: Tag | str) -> str:
+    return cell.decode_contents() if isinstance(cell, Tag) else cell and f"<p>{cell}</p>"

@@ -7,8 +7,7 @@ from dataclasses import dataclass
 from bs4 import BeautifulSoup, Tag
 from django.utils.text import Truncator
 
-from cms.word.items import get_number, split_item
-from cms.word.parts import Part
+from cms.word.parts import Part, get_number, split_item
 from signpost.word.text import get_plain_text
 
 MIN_PRIORITIES = 2

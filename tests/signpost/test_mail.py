@@ -55,6 +55,6 @@ def test_only_emails_that_report_no_change_go_round_the_queue():
         "signpost/background/mail.py",
         "cms/accounts/adapter.py",  # allauth's, which go through EMAIL_BACKEND
         "cms/operations/logs/error_emails.py",  # the database may be what has failed
-        "cms/operations/status/forms.py",  # a test email
+        "cms/operations/status/views.py",  # a test email
         "governance/management/commands/ledger.py",  # a checkpoint, which is a file
     }

@@ -8,7 +8,7 @@ from django.urls import Resolver404, resolve, reverse
 from django.utils.cache import add_never_cache_headers
 from django.utils.deprecation import MiddlewareMixin
 
-from cms.accounts.sign_in.session import get_pending_step
+from cms.accounts.sign_in.second_factor import get_pending_step
 
 ACCOUNT_PREFIX = "/account/"
 # The account pages that a user may need in order to finish signing in.

@@ -1,5 +1,6 @@
-"""The site's changes to allauth's two-factor authentication."""
+"""The site's changes to allauth's two-factor authentication, and whether a session has passed it."""
 
+import time
 from typing import Any
 
 from allauth.account.decorators import reauthentication_required
@@ -14,7 +15,11 @@ from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.utils.decorators import method_decorator
 from django.views.generic import FormView
 
-from cms.accounts.sign_in import session
+_AUTHENTICATOR_KEY = "verified_authenticator"
+_SIGNED_IN_AT_KEY = "signed_in_at"
+_SINGLE_SIGN_ON_KEY = "used_single_sign_on"
+# Long enough to install an authenticator app.
+RECENT_SECONDS = 15 * 60
 
 
 class MFAAdapter(DefaultMFAAdapter):
@@ -44,11 +49,11 @@ class OverviewView(IndexView):
 
 class SetUpView(ActivateTOTPView):
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        return {**super().get_context_data(**kwargs), "is_required": bool(session.get_pending_step(self.request))}
+        return {**super().get_context_data(**kwargs), "is_required": bool(get_pending_step(self.request))}
 
     def form_valid(self, form: Any) -> HttpResponse:
         response: HttpResponse = super().form_valid(form)
-        session.record_second_factor(self.request, self.request.user)
+        record_second_factor(self.request, self.request.user)
         return response
 
 
@@ -66,3 +71,41 @@ class ReplaceView(SetUpView):
         with transaction.atomic():
             Authenticator.objects.filter(user=self.request.user).delete()
             return super().form_valid(form)
+
+
+def get_authenticator_id(user: Any) -> int | None:
+    authenticators = Authenticator.objects.filter(user=user.pk, type=Authenticator.Type.TOTP)
+    authenticator_id: int | None = authenticators.values_list("pk", flat=True).first()
+    return authenticator_id
+
+
+def record_sign_in(request: HttpRequest, *, single_sign_on: bool) -> None:
+    request.session.set_expiry(0)  # this browser may have had a listing provider's longer session
+    request.session[_SIGNED_IN_AT_KEY] = time.time()
+    request.session[_SINGLE_SIGN_ON_KEY] = single_sign_on
+
+
+def record_second_factor(request: HttpRequest, user: Any) -> None:
+    request.session[_AUTHENTICATOR_KEY] = get_authenticator_id(user)
+
+
+def signed_in_recently(request: HttpRequest) -> bool:
+    return bool(time.time() - request.session.get(_SIGNED_IN_AT_KEY, 0) < RECENT_SECONDS)
+
+
+def used_single_sign_on(request: HttpRequest) -> bool:
+    return bool(settings.OIDC_ISSUER and request.session.get(_SINGLE_SIGN_ON_KEY))
+
+
+def get_pending_step(request: HttpRequest) -> str | None:
+    """Return the name of the view that a signed-in user must complete first, if any.
+
+    Each session must pass the account's current authenticator. Otherwise, setting one up would also let in every
+    other session that was opened with only the password.
+    """
+    if not settings.IS_HTTPS or (settings.OIDC_TRUST_SECOND_FACTOR and used_single_sign_on(request)):
+        return None
+    authenticator_id = get_authenticator_id(request.user)
+    if authenticator_id is None:
+        return "mfa_activate_totp"
+    return None if request.session.get(_AUTHENTICATOR_KEY) == authenticator_id else "mfa_reauthenticate"

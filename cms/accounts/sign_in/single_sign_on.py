@@ -1,5 +1,6 @@
-"""Single sign-on by OpenID Connect. allauth runs the protocol, and `identities` decides who is admitted."""
+"""Single sign-on by OpenID Connect. allauth runs the protocol, and only an existing account is admitted."""
 
+import hashlib
 import logging
 from collections.abc import Callable
 from functools import wraps
@@ -18,15 +19,18 @@ from allauth.socialaccount.providers.openid_connect.views import OpenIDConnectOA
 from django.conf import settings
 from django.contrib.auth.views import redirect_to_login
 from django.core.exceptions import ValidationError
+from django.db import transaction
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseRedirect
 from django.shortcuts import render
 from django.views.decorators.cache import never_cache
 from requests import RequestException
 
-from cms.accounts.sign_in import session
-from cms.accounts.sign_in.identities import PROVIDER_ID, get_addresses, match_identity
+from cms.accounts.audit import record_sign_in_change
+from cms.accounts.sign_in import second_factor
+from cms.models import User
 from signpost.refresh import set_refresh
 
+PROVIDER_ID = "sso"
 logger = logging.getLogger(__name__)
 
 View = Callable[..., HttpResponse]
@@ -68,7 +72,7 @@ class CallbackAdapter(OpenIDConnectOAuth2Adapter):
         claims = self._decode_id_token(app, kwargs["response"].get("id_token", ""))
         if claims["iss"].rstrip("/") != settings.OIDC_ISSUER or not claims.get("sub"):
             raise OAuth2Error(f"The ID token has no subject, or its issuer is not OIDC_ISSUER: {claims['iss']}")
-        if not get_addresses(claims):
+        if not _get_addresses(claims):
             user_info = self._fetch_user_info(token.token)
             if user_info.get("sub") == claims["sub"]:
                 claims = user_info | claims
@@ -129,7 +133,7 @@ def reauthenticate_with_provider(view: View) -> View:
 
     @wraps(view)
     def wrapper(request: HttpRequest, **kwargs: Any) -> HttpResponse:
-        if session.used_single_sign_on(request) and not session.signed_in_recently(request):
+        if second_factor.used_single_sign_on(request) and not second_factor.signed_in_recently(request):
             methods = get_account_adapter().get_reauthentication_methods(request.user)
             if [method["id"] for method in methods] == ["single_sign_on"]:
                 return redirect_to_login(request.path, "single_sign_on")
@@ -147,3 +151,68 @@ def _fail(request: HttpRequest, error: Exception | None) -> HttpResponse:
 def _refuse(request: HttpRequest, message: str, code: str) -> HttpResponse:
     context = {"reason": message, "code": code}
     return render(request, "account/sso/refused.html", context, status=HTTPStatus.FORBIDDEN)
+
+
+def _get_addresses(claims: dict[str, Any]) -> list[str]:
+    """Return the email addresses that may identify the person, best first."""
+    names = ["email"]
+    if _is_entra(claims):
+        # Entra vouches for `email` only with xms_edov, but the tenant's administrators control the sign-in name.
+        # Other providers may let people choose their own username.
+        is_verified = str(claims.get("xms_edov")).lower() in ("true", "1")
+        names = [*(names if is_verified else []), "preferred_username", "upn"]
+    values = (claims.get(name) for name in names)
+    # A case-insensitive match treats some other letters as ASCII ones.
+    return [value for value in values if isinstance(value, str) and "@" in value and value.isascii()]
+
+
+@transaction.atomic
+def match_identity(claims: dict[str, Any]) -> SocialAccount:
+    """Return the identity's link to an active account, matching by email address only the first time.
+
+    Raises ValidationError if the person may not sign in.
+    """
+    if not _is_entra(claims) and str(claims.get("email_verified")).lower() in ("false", "0"):
+        raise ValidationError(
+            f"{settings.OIDC_NAME} has not verified your email address. Contact your IT support team.",
+            code="unverified_email",
+        )
+    # A subject is unique only within its issuer. Entra's changes with the app registration, unlike its object ID.
+    subject_uid = _hash(claims["iss"], claims["sub"])
+    uid = _hash(claims["tid"], claims["oid"]) if _is_entra(claims) and claims.get("oid") else subject_uid
+    link = SocialAccount.objects.filter(provider=PROVIDER_ID, uid__in=[uid, subject_uid]).first()
+    user = link.user if link else _find_user(claims)
+    if user is None or not user.is_active:
+        raise ValidationError(
+            "You do not have an active account on this website. Ask its administrator to invite you, "
+            "using your work email address.",
+            code="no_account",
+        )
+    if link:
+        if link.uid != uid:  # an Entra link that was stored by subject
+            link.uid = uid
+            link.save(update_fields=["uid"])
+        return link
+    if SocialAccount.objects.filter(user=user).exists():
+        raise ValidationError(
+            f"The account with your email address is linked to a different {settings.OIDC_NAME} user. "
+            "Ask this website's administrator to check it.",
+            code="different_subject",
+        )
+    record_sign_in_change(user, "account.single_sign_on", f"Linked to {settings.OIDC_NAME} for single sign-on", by=user)
+    return SocialAccount.objects.create(user=user, provider=PROVIDER_ID, uid=uid)
+
+
+def _is_entra(claims: dict[str, Any]) -> bool:
+    return "tid" in claims  # the tenant ID
+
+
+def _hash(scope: str, identifier: str) -> str:
+    return hashlib.sha256(f"{scope} {identifier}".encode()).hexdigest()
+
+
+def _find_user(claims: dict[str, Any]) -> User | None:
+    matches = (
+        User.objects.select_for_update().filter(email__iexact=address).first() for address in _get_addresses(claims)
+    )
+    return next(filter(None, matches), None)

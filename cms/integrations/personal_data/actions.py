@@ -12,12 +12,11 @@ from wagtail.models import Page
 
 from cms.integrations.personal_data import past
 from cms.integrations.personal_data.addresses import NewAddresses
-from cms.integrations.personal_data.contact_removal import delete_contacts
 from cms.integrations.personal_data.files import delete_imported_file
 from cms.integrations.personal_data.mentions import ContactMention, FileMention, SiteSearch
 from cms.integrations.personal_data.places import is_directory_place, split_place, to_label
 from cms.integrations.personal_data.rules import get_readable_comments
-from cms.integrations.personal_data.writing import sign, write_occurrences
+from cms.integrations.personal_data.writing import delete_contacts, sign, write_occurrences
 from governance.core.permissions import validate_officer
 from governance.exceptions import raise_if_errors
 from governance.models import Person

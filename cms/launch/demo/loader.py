@@ -8,48 +8,24 @@ from django.db import transaction
 from django.utils import timezone
 
 import search.indexing.actions
-from cms.accounts.acting_clerks.actions import report_acting_clerks
-from cms.launch.demo import (
-    accounts,
-    area,
-    hidden_content,
-    news,
-    notices,
-    old_website,
-    starter,
-    translations,
-    week,
-    word,
-)
+from cms.accounts.acting_clerks import report_acting_clerks
+from cms.launch.demo import accounts, area, news, notices, office_files, old_website, starter, translations, week
 from cms.launch.demo.dates import resolve_text
 from cms.launch.demo.governance import (
+    annual_plans,
     consultations,
     documents,
     engagement,
     evidence,
     executive,
-    external,
     indicators,
     meetings,
     oversight,
+    reform_plan,
     scrutiny,
 )
 from cms.launch.demo.governance import reports as board_reports
-from cms.launch.demo.governance.plans import reform, strategy
-from cms.launch.demo.localoffer import (
-    calendars,
-    contacts,
-    feedback,
-    imports,
-    listings,
-    print_packs,
-    providers,
-    reports,
-    reviews,
-    short_breaks,
-    usage,
-    webhooks,
-)
+from cms.launch.demo.localoffer import contacts, feedback, imports, listings, providers, reviews, short_breaks, usage
 from cms.launch.onboarding import completion
 from cms.links.actions import index_links
 from cms.models import SiteSettings, User
@@ -100,7 +76,7 @@ def _mark_as_demo() -> None:
     site.demonstration = True
     site.demonstration_notice = NOTICE
     site.site_name = "Coventry SEND"
-    word.add_template(site)
+    office_files.add_template(site)
     site.council_name = "Coventry (demonstration)"
     site.contact_phone = "01632 960999"
     site.contact_hours = "Monday to Friday, 9am to 5pm"
@@ -137,12 +113,12 @@ def _load_editors_work() -> None:
     feedback.load(today())
     with mute_notifications():
         providers.load(today())
-    calendars.load(today())
+    providers.load_calendar(today())
     imports.load_schools()
     imports.load()
-    webhooks.load()
+    imports.load_webhooks()
     listings.add_broken_links(today())
-    print_packs.load(today())
+    feedback.load_print_requests(today())
     usage.load_unmet_needs(today())
     usage.load(today())
 
@@ -156,9 +132,9 @@ def _load_governance() -> None:
         oversight.load(real_today)
         meetings.load(real_today)
         scrutiny.load(real_today)
-        reform.load(real_today)
-        strategy.load()
-        external.load(real_today)
+        reform_plan.load(real_today)
+        annual_plans.link_to_strategy()
+        oversight.load_external_committee(real_today)
         week.load(real_today)
         accounts.record_auditors_invitation()
         report_acting_clerks()
@@ -171,14 +147,14 @@ def _load_governance() -> None:
 
 def _load_pages() -> None:
     short_breaks.load(today())
-    reports.load(today())
+    feedback.load_last_year(today())
     starter.load_start_here()
     old_website.load_redirects()
     notices.load()
     news.load()
-    word.load()
+    office_files.load()
     old_website.load()
-    hidden_content.load()
+    office_files.load_hidden_sheet()
     translations.load()
     completion.set_finished(finished=True, user=User.objects.get(email="editor@example.org"))
     index_links()

@@ -14,9 +14,8 @@ from wagtail.signal_handlers import disable_reference_index_auto_update
 from cms.launch.demo.dates import resolve_text
 from cms.launch.demo.images import illustration, image_block
 from cms.launch.starter_pages import actions
-from cms.starter import local_section, outlines
+from cms.starter import answers, local_section, outlines
 from cms.starter.files import START_HERE, StarterFile, read_files
-from cms.starter.local_details import answers
 from cms.starter.selectors import get_progress
 from governance.models import Indicator
 from governance.plan import selectors as plan_selectors

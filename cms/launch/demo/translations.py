@@ -7,7 +7,7 @@ from wagtail.images.models import Image
 from cms.launch.demo import starter
 from cms.models import HomePage, StandardPage
 from cms.starter.files import LANGUAGE_HELP, read_files
-from cms.translations.versions.drawings import add_drawings
+from cms.translations.versions.actions import add_drawings
 from governance.models import Edition
 from governance.states import EditionState
 from signpost.blocks.media import EASY_READ_RENDITION

@@ -9,11 +9,9 @@ from django.utils import timezone
 from cms.accounts.permissions import is_new_site
 from cms.appointments.actions import get_current_appointments
 from cms.appointments.permissions import validate_adding_people
-from cms.launch.onboarding.council.selectors import get_council_step
-from cms.launch.onboarding.launch import get_launch_steps
+from cms.launch.onboarding.going_live import Question, get_launch_steps
 from cms.launch.onboarding.permissions import is_lead_officer, validate_board_set_up
-from cms.launch.onboarding.questions import Question
-from cms.launch.onboarding.steps import Role, Step
+from cms.launch.onboarding.steps import Role, Step, get_council_step
 from cms.models import User
 from cms.starter.files import read_outline_keys
 from cms.starter.permissions import can_manage as can_manage_pages

@@ -5,9 +5,8 @@ from wagtail import hooks
 
 from cms import site
 from cms.launch.onboarding import completion, panels, views
-from cms.launch.onboarding.boards.views import BoardsView
-from cms.launch.onboarding.council.views import CouncilView
 from cms.launch.onboarding.permissions import can_finish_list
+from cms.launch.onboarding.views import BoardsView, CouncilView
 from cms.weekly_email.selectors import CHANGE_TASKS_HOOK
 from signpost import features
 

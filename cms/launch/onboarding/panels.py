@@ -7,8 +7,8 @@ from wagtail.admin.ui.components import Component
 
 from cms.accounts.permissions import is_new_site
 from cms.launch.onboarding import completion
-from cms.launch.onboarding.council.selectors import get_council_step
 from cms.launch.onboarding.permissions import can_finish_list, is_lead_officer
+from cms.launch.onboarding.steps import get_council_step
 from signpost.home.tasks import Group, TaskRow, TasksPanel
 
 

@@ -11,12 +11,12 @@ from django.utils import timezone
 from wagtail.models import Page
 
 from cms.launch.site_import import selectors, stored_copies, tasks
-from cms.launch.site_import.address_list import parse_addresses
-from cms.launch.site_import.drafts import moving, placement, removal
+from cms.launch.site_import.drafts import placement, removal
 from cms.launch.site_import.extraction.selection import validate_selector
 from cms.launch.site_import.old_urls import clean_title
 from cms.launch.site_import.review import linked_pages, repeated_text
 from cms.launch.site_import.review.nearest import NearestPages
+from cms.launch.site_import.sources.web import parse_addresses
 from cms.models import OldFile, OldPage, SiteImport
 from localoffer.models import Term
 
@@ -179,9 +179,9 @@ def change_parent(*, site_import: SiteImport, parent: Page, page_ids: Collection
     for related in (site_import, *selectors.get_related_imports(site_import)):
         _check_idle(related)
     placement.validate_parent(parent, by)
-    top_pages = moving.find_top_pages(site_import)
+    top_pages = placement.find_top_pages(site_import)
     to_move = [top for top in top_pages if top.page.pk in page_ids and top.parent.pk != parent.pk]
-    moving.move_pages(site_import, to_move, parent, by)
+    placement.move_pages(site_import, to_move, parent, by)
     return len(to_move)
 
 

@@ -4,12 +4,12 @@ from django.urls import include, path
 from wagtail import hooks
 
 from cms import site
-from cms.launch.site_import.admin import files, repeats, review, views
+from cms.launch.site_import.admin import files, review, views
 from cms.launch.site_import.admin.base import TITLE
-from cms.launch.site_import.admin.linked_pages import LinkedPagesView
 from cms.launch.site_import.admin.overview import OverviewView
 from cms.launch.site_import.admin.queue import QueueView
-from cms.launch.site_import.files.selectors import get_pages_replacing
+from cms.launch.site_import.admin.review import LinkedPagesView
+from cms.launch.site_import.files import get_pages_replacing
 from cms.starter.permissions import can_manage
 from governance.documents.attachments import DOCUMENT_PAGES_HOOK
 from signpost import features
@@ -28,7 +28,7 @@ _IMPORT_URLS = [
     path("<int:pk>/files/<int:file_pk>/", views.FileView.as_view(), name="file"),
     path("<int:pk>/files/hosts/", files.HostsView.as_view(), name="hosts"),
     path("<int:pk>/files/attach/", files.AttachView.as_view(), name="attach"),
-    path("<int:pk>/repeated-text/", repeats.RepeatsView.as_view(), name="repeats"),
+    path("<int:pk>/repeated-text/", review.RepeatsView.as_view(), name="repeats"),
     path("<int:pk>/parent/", views.ParentView.as_view(), name="parent"),
     path("<int:pk>/publish/", views.PublishView.as_view(), name="publish"),
     path("<int:pk>/discard/", views.DiscardView.as_view(), name="discard"),

@@ -1,29 +1,35 @@
-"""Store the old pages, match them with earlier imports, and describe them for review."""
+"""Store the old pages, match them with earlier imports, and describe them for review.
+
+A page is stored once when the old site shows it in several channels, or gives it a second address, as Drupal
+(/node/4) and WordPress (/?p=4) do.
+"""
 
 import logging
 import re
 import time
-from collections.abc import Iterable, Iterator
-from contextlib import contextmanager
+from collections import defaultdict
+from collections.abc import Hashable, Iterable, Iterator
+from contextlib import contextmanager, suppress
 from urllib.parse import unquote, urlsplit
 
 from django.core.exceptions import ValidationError
 from django.db import Error as DatabaseError
 
 from cms.launch.site_import import selectors, stored_copies
-from cms.launch.site_import.channel_copies import merge_channel_copies
 from cms.launch.site_import.extraction.content import Content
 from cms.launch.site_import.extraction.repetition import find_repeated
 from cms.launch.site_import.old_urls import clean_title, has_origin, hash_key
 from cms.launch.site_import.progress import CancelledError, Progress
 from cms.launch.site_import.review import linked_pages
 from cms.launch.site_import.review.topics import PageSuggester
+from cms.launch.site_import.sources.addresses import get_host, get_key, get_key_without_channels, resolve_url
 from cms.launch.site_import.sources.base import Failure, Resource, Source
-from cms.launch.site_import.sources.short_links import ShortLinks
+from cms.launch.site_import.sources.markup import read_markup
 from cms.launch.site_import.sources.web import WebSource
 from cms.models import OldPage, SiteImport
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.text import decode_html
+from signpost.pages.old_urls import OldUrl
 from signpost.transactions import delete_in_batches
 
 _SET_BY_READING = (
@@ -85,7 +91,7 @@ def _open_within_limits(site_import: SiteImport, progress: Progress) -> Iterator
 
 
 def _finish_storing(site_import: SiteImport) -> None:
-    merge_channel_copies(site_import)
+    _merge_channel_copies(site_import)
     stored = site_import.pages.filter(error="")
     site_import.repeated = sorted(find_repeated(page.html for page in stored))
     site_import.has_copy = True
@@ -208,3 +214,71 @@ def record_failure(old_page: OldPage) -> Iterator[None]:
 def _save_failure(old_page: OldPage, reason: str, code: str) -> None:
     OldPage.objects.filter(pk=old_page.pk).update(error=reason, error_code=code)
     old_page.refresh_from_db()  # forget anything that was rolled back
+
+
+def _merge_channel_copies(site_import: SiteImport) -> None:
+    """Turn a page into an alias of one that has the same content, if their URLs differ only by channel."""
+    groups = defaultdict(list)
+    for old_page in site_import.pages.filter(error="").defer("compressed_html"):
+        # Without an ID these are landing pages, whose menus may be their only content.
+        if OldUrl.parse(old_page.url).parameters:
+            groups[get_key_without_channels(old_page.url)].append(old_page)
+    for group in groups.values():
+        if len(group) > 1:
+            _merge(group)
+
+
+def _merge(old_pages: list[OldPage]) -> None:
+    originals: dict[Hashable, OldPage] = {}
+    for old_page in sorted(old_pages, key=_is_decided, reverse=True):
+        fingerprint = _get_fingerprint(old_page)
+        if fingerprint is None:
+            continue
+        original = originals.setdefault(fingerprint, old_page)
+        if original != old_page and not _is_decided(old_page):
+            original.aliases += [old_page.url, *old_page.aliases]
+            original.save(update_fields=["aliases"])
+            old_page.delete()
+
+
+def _is_decided(old_page: OldPage) -> bool:
+    """Return whether the page has already been imported, redirected or skipped."""
+    return bool(old_page.page_id) or not old_page.is_to_import
+
+
+def _get_fingerprint(old_page: OldPage) -> Hashable | None:
+    """Return None if there is no text to compare. A page that cannot be read is reported when it is described."""
+    with suppress(Exception):
+        content = selectors.get_content(old_page)
+        words = content.body.get_text(" ").split()
+        urls = [str(tag.get("href") or tag.get("src")) for tag in content.body.select("[href], [src]")]
+        if words:
+            return content.title, tuple(words), tuple(map(get_key_without_channels, urls))
+    return None
+
+
+class ShortLinks:
+    """A short link can be trusted only once every page is read, because a theme may give them all the same one."""
+
+    def __init__(self) -> None:
+        self._links: dict[str, str] = {}
+        self._claimants: dict[str, set[str]] = defaultdict(set)
+        self._known_keys: set[str] = set()
+
+    def add_page(self, page: Resource) -> None:
+        self._known_keys.update(map(get_key, (page.url, *page.aliases)))
+        if b"shortlink" not in page.content:
+            return
+        link = resolve_url(page.url, read_markup(page.content, page.content_type).short_link)
+        host = get_host(page.url)
+        is_home_page = get_key(link) == host
+        if get_host(link) == host and not is_home_page:
+            self._links[page.url] = link
+            self._claimants[get_key(link)].add(page.url)
+
+    def iter_aliases(self) -> Iterator[tuple[str, str]]:
+        """Yield the URL and short link of each page that is alone in claiming it."""
+        for url, link in self._links.items():
+            key = get_key(link)
+            if len(self._claimants[key]) == 1 and key not in self._known_keys:
+                yield url, link

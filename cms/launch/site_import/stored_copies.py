@@ -8,7 +8,7 @@ from django.core.files import File
 from django.utils import timezone
 
 from cms.launch.site_import.sources.base import Source
-from cms.launch.site_import.sources.retries import Wait
+from cms.launch.site_import.sources.downloader import Wait
 from cms.launch.site_import.sources.saved import SavedSource
 from cms.launch.site_import.sources.web import WebSource
 from cms.models import SiteImport

@@ -4,23 +4,32 @@ import time
 from collections.abc import Callable, Iterable
 from typing import Any
 
+from django.conf import settings
 from django.core.exceptions import PermissionDenied
 from django.db import transaction
-from django.db.models import F
-from wagtail.models import Page
+from django.db.models import F, Q
+from wagtail.models import Locale, Page
 
-from cms.launch.starter_pages import placement
-from cms.models import StarterRecord
+from cms.models import HomePage, StandardPage, StarterRecord
 from cms.starter import builder
 from cms.starter.actions import check_unchanged, publish_or_submit, save_update
+from cms.starter.builder import read_subject, read_values
 from cms.starter.files import LANGUAGE_HELP, StarterFile, read_age_guides
 from cms.starter.outlines import needs_answers
-from cms.starter.selectors import StarterPage, get_progress
+from cms.starter.selectors import StarterPage, find_page, get_progress
 from localoffer.imports.term_mapping import Terms
-from localoffer.models import AgePage
+from localoffer.models import AgePage, GuideIndexPage, GuidePage, TopicIndexPage, TopicPage
 from search.indexing import outbox
 from signpost.blocks.links import store_page_references
+from signpost.pages.indexing import skip_wagtail_indexing
 from signpost.transactions import batch_transaction
+
+# The types of a page and of its parent.
+_TYPES: dict[str, tuple[type[Page], type[Page]]] = {
+    "guides": (GuidePage, GuideIndexPage),
+    "topics": (TopicPage, TopicIndexPage),
+    "pages": (StandardPage, HomePage),
+}
 
 
 def add_drafts(
@@ -38,7 +47,7 @@ def add_drafts(
         for file in files:
             with batch_transaction():
                 record, is_new = StarterRecord.objects.get_or_create(key=file.key)
-                if is_new and (page := placement.create_page(file, terms)):
+                if is_new and (page := _create_page(file, terms)):
                     customise(page)
                     record.page = page
                     record.revision = page.save_revision(user=by, log_action=True)
@@ -117,3 +126,44 @@ def return_to_draft(starter: StarterPage, *, by: Any) -> None:
             return_to_draft(translation, by=by)
     starter.record.is_linked = False
     starter.record.save()
+
+
+def _create_page(file: StarterFile, terms: Terms) -> Page | None:
+    """Add an unpublished page for the caller to save a revision of. Return None if there is no free place for it."""
+    base = find_base_page(file)
+    if base is None or find_clash(file, base):
+        return None
+    if file.kind == "translations":
+        return _create_translation(file, base, terms)
+    page_type, _ = _TYPES[file.kind]
+    page = page_type(slug=file.name, live=False, **read_values(file, terms))
+    with skip_wagtail_indexing():  # saving its first revision indexes it
+        return base.add_child(instance=page)
+
+
+def find_base_page(file: StarterFile) -> Page | None:
+    """Return the page's parent or, for a translation, the English page."""
+    if file.kind == "translations":
+        return find_page(LANGUAGE_HELP)
+    _, parent_type = _TYPES[file.kind]
+    return parent_type.objects.filter(locale__language_code=settings.LANGUAGE_CODE).first()
+
+
+def find_clash(file: StarterFile, base: Page) -> Page | None:
+    """Return any page that already has this page's slug or topic, or is the same translation."""
+    if file.kind == "translations":
+        is_same = Q(translation_key=base.translation_key) | Q(slug=base.slug)
+        return Page.objects.filter(is_same, locale__language_code=file.name).first()
+    clash = base.get_children().filter(slug=file.name).first()
+    if clash is None and file.kind == "topics":
+        return TopicPage.objects.exact_type(TopicPage).filter(**read_subject(file.fields)).first()
+    return clash
+
+
+def _create_translation(file: StarterFile, english: Page, terms: Terms) -> Page:
+    locale, _ = Locale.objects.get_or_create(language_code=file.name)
+    page = english.specific.copy_for_translation(locale, copy_parents=True)
+    for name, value in read_values(file, terms).items():
+        setattr(page, name, value)
+    page.save()
+    return page

@@ -12,8 +12,8 @@ from wagtail.admin.utils import get_valid_next_url_from_request
 from wagtail.models import Page
 
 from cms.admin.page_approval import warn_if_no_approver
-from cms.launch.starter_pages import actions, placement
-from cms.starter import outlines, permissions, presenters, reading_order
+from cms.launch.starter_pages import actions
+from cms.starter import files, outlines, permissions, presenters
 from cms.starter.files import LANGUAGE_HELP, StarterFile
 from cms.starter.selectors import StarterPage, get_progress
 from cms.starter.views import (
@@ -35,7 +35,7 @@ def index(request: HttpRequest) -> HttpResponse:
     progress = get_progress()
     groups: dict[str, list[StarterPage]] = {}
     for starter in progress.pages:
-        groups.setdefault(reading_order.get_heading(starter.file), []).append(starter)
+        groups.setdefault(files.get_reading_group(starter.file), []).append(starter)
     tickable = [starter for starter in progress.to_read if not outlines.needs_answers(starter)]
     context = {"groups": groups, "tickable": tickable, "needs_approval": is_approval_required()}
     return render_screen(request, "index", TITLE, progress, **context)
@@ -101,9 +101,9 @@ def add_again(request: HttpRequest) -> HttpResponse:
 
 
 def _report_not_added(request: HttpRequest, file: StarterFile) -> None:
-    base = placement.find_base_page(file)
+    base = actions.find_base_page(file)
     buttons = []
-    if base and (clash := placement.find_clash(file, base)):
+    if base and (clash := actions.find_clash(file, base)):
         reason = _describe_clash(file, clash)
         buttons.append(messages.button(reverse("wagtailadmin_pages:edit", args=[clash.pk]), "Edit that page"))
     elif file.kind == "translations":

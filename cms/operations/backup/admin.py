@@ -1,15 +1,22 @@
-"""The screen on which an officer confirms that erasures and redactions were repeated after a restore."""
+"""The officers' task to repeat erasures and redactions after a restore, and the screen that confirms it."""
 
+from collections.abc import Iterator
 from typing import Any
 
 from django import forms
 from django.http import HttpResponse
 from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils import timezone
 
 from cms.operations.backup import restore_log
-from cms.operations.backup.home_tasks import TITLE
+from governance.core.permissions import validate_officer
 from governance.ui.action_view import InformationOfficerView
+from governance.ui.base import get_person
 from signpost.dates import format_date_time
+from signpost.home.tasks import Group, TaskRow
+
+TITLE = "Repeat erasures and redactions after a restore"
 
 
 class ConfirmationForm(forms.Form):
@@ -46,3 +53,15 @@ class ConfirmView(InformationOfficerView):
             restored_at=format_date_time(self.object.restored_at),
             **kwargs,
         )
+
+
+def get_tasks(user: Any) -> Iterator[TaskRow]:
+    period = restore_log.get_unconfirmed_period()
+    if period is None:
+        return
+    person = get_person(user)
+    if person and not validate_officer(person):
+        context = f"Any made after {format_date_time(period.backed_up_at)} were undone, so the text may be public again"
+        url = reverse("after-restore")
+        since = timezone.localdate(period.restored_at)
+        yield TaskRow(Group.URGENT, TITLE, context, "See what to do", url, can_email_context=True, since=since)

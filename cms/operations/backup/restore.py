@@ -7,6 +7,7 @@ import zipfile
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
+from datetime import datetime
 from pathlib import Path
 
 from django.conf import settings
@@ -14,14 +15,18 @@ from django.contrib.contenttypes.models import ContentType
 from django.core.management import call_command
 from django.db import connection
 from django.db.migrations.loader import MigrationLoader
+from django_tasks_db.models import DBTaskResult
 
 import search.indexing.actions
 from cms.bootstrap import static_files
 from cms.bootstrap.site import create_initial_data
-from cms.operations.backup import archive, databases, pending_work, restore_log, site_files
+from cms.models import JobRun
+from cms.operations.backup import archive, databases, restore_log, site_files
+from cms.operations.backup.create import JOB_NAME
 from cms.operations.backup.exceptions import BackupError
 from governance.audit import integrity
 from search.backends.embedded.checks import get_sqlite_problem
+from signpost.background.tasks import EMAIL_QUEUE
 from signpost.durable_files import write_durably
 
 Report = Callable[[str], None]
@@ -51,7 +56,7 @@ def restore(path: Path, report: Report = lambda step: None) -> RestoreResult:
             warnings = _restore_files(zip_file, manifest)
             report("database")
             _restore_database(zip_file, manifest)
-        warnings += pending_work.reset(manifest.created_at)
+        warnings += reset_background_work(manifest.created_at)
         report("static files")
         static_files.collect()
         create_initial_data(report)
@@ -156,3 +161,12 @@ def _list_removable() -> Iterator[Path]:
     for name in site_files.BACKED_UP:
         if (folder := site_files.get_path(name)).is_dir():
             yield from folder.rglob("*")
+
+
+def reset_background_work(backed_up_at: datetime) -> list[str]:
+    """Release the old workers' jobs and discard queued email. Return a warning if there was any email."""
+    JobRun.objects.update(locked_until=None)
+    # The snapshot was taken before its own run had finished.
+    JobRun.objects.filter(name=JOB_NAME).update(finished_at=backed_up_at, succeeded_at=backed_up_at, failures=0)
+    count, _ = DBTaskResult.objects.filter(queue_name=EMAIL_QUEUE, finished_at=None).delete()
+    return [f"Queued emails discarded, because the old site may have sent them: {count}."] if count else []

@@ -1,22 +1,72 @@
-"""The jobs that the worker runs, and when."""
+"""The jobs that the worker runs, and when. Times of day are local."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from datetime import time
+from datetime import UTC, datetime, time, timedelta
 from io import StringIO
 
+from dateutil import rrule
 from django.conf import settings
 from django.core.management import CommandError, call_command
+from django.utils import timezone
 
 from cms.integrations import built_in_pages
 from cms.models import SiteSettings
 from cms.operations.backup import JOB_NAME
 from cms.operations.backup.scheduled import back_up_after_erasure, back_up_nightly
 from cms.operations.jobs import heartbeats, queue
-from cms.operations.jobs.timing import Daily, Every, Monthly
 from search.indexing import actions as indexing_actions
+from signpost.dates import format_time
 
 NIGHTLY = "nightly"
+
+
+@dataclass(frozen=True, slots=True)
+class Every:
+    minutes: int
+
+    def next_after(self, moment: datetime) -> datetime:
+        return moment + timedelta(minutes=self.minutes)
+
+    def __str__(self) -> str:
+        return {1: "Every minute", 60: "Hourly"}.get(self.minutes, f"Every {self.minutes} minutes")
+
+
+@dataclass(frozen=True, slots=True)
+class Daily:
+    at: time
+
+    def next_after(self, moment: datetime) -> datetime:
+        rule = rrule.rrule(rrule.DAILY, dtstart=_on_same_day(moment, self.at))
+        return _get_next(rule, moment)
+
+    def __str__(self) -> str:
+        return f"Daily at {format_time(self.at)}"
+
+
+@dataclass(frozen=True, slots=True)
+class Monthly:
+    """The first day of each month."""
+
+    at: time
+
+    def next_after(self, moment: datetime) -> datetime:
+        rule = rrule.rrule(rrule.MONTHLY, dtstart=_on_same_day(moment, self.at), bymonthday=1)
+        return _get_next(rule, moment)
+
+    def __str__(self) -> str:
+        return f"Monthly on the 1st at {format_time(self.at)}"
+
+
+def _on_same_day(moment: datetime, at: time) -> datetime:
+    return timezone.make_aware(datetime.combine(timezone.localdate(moment), at))
+
+
+def _get_next(rule: rrule.rrule, moment: datetime) -> datetime:
+    # Python compares two times in the same zone by their clock faces, which is wrong when the clocks change.
+    following = rule.after(moment.astimezone(UTC))
+    assert following is not None  # the rule has no end
+    return following.astimezone(UTC)
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,7 +124,7 @@ def read_calendars() -> str:
     return Command("read_calendars")()
 
 
-def prune_tasks() -> str:
+def _prune_tasks() -> str:
     heartbeats.delete_expired()
     return f"{queue.delete_finished()} old tasks deleted"
 
@@ -101,7 +151,7 @@ JOBS = (
     Job("ledger_verify", "Check the ledger", Daily(time(2, 15)), Command("ledger", "verify"), NIGHTLY),
     Job("ledger_checkpoint", "Create a checkpoint", Daily(time(2, 30)), Command("ledger", "checkpoint"), NIGHTLY),
     Job("clearsessions", "Delete expired sessions", Daily(time(3, 0)), Command("clearsessions"), NIGHTLY),
-    Job("prune_tasks", "Delete old tasks", Daily(time(3, 0)), prune_tasks, NIGHTLY),
+    Job("prune_tasks", "Delete old tasks", Daily(time(3, 0)), _prune_tasks, NIGHTLY),
     Job("check_links", "Check links", Daily(time(3, 30)), check_links),
     Job("read_calendars", "Read providers’ calendars", Daily(time(4, 30)), read_calendars),
     Job("maintain_listings", "Maintain listings", Daily(time(5, 0)), Command("maintain_listings", summary=slice(3))),

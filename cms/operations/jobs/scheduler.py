@@ -10,8 +10,7 @@ from django.utils import timezone
 from cms.models import JobRun
 from cms.operations.jobs.heartbeats import LEASE
 from cms.operations.jobs.runs import record_run
-from cms.operations.jobs.schedule import Job
-from cms.operations.jobs.timing import Every
+from cms.operations.jobs.schedule import Every, Job
 
 # The wait after each consecutive failure, unless the job's usual time comes sooner. The last one repeats.
 RETRY_DELAYS = tuple(timedelta(minutes=minutes) for minutes in (5, 30, 120, 720))

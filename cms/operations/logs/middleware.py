@@ -8,8 +8,7 @@ from collections.abc import Callable
 
 from django.http import HttpRequest, HttpResponseBase
 
-from cms.operations.logs.formatting import REQUEST_ID, current_request_id
-from cms.operations.logs.redaction import format_path, redact_path
+from cms.operations.logs.formatting import REQUEST_ID, current_request_id, format_path, redact_path
 from cms.operations.server.proxy import FROM_TRUSTED_PROXY
 
 WELL_FORMED_ID = re.compile(r"[A-Za-z0-9_-]{8,64}")

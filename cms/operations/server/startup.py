@@ -1,4 +1,4 @@
-"""Prepare to serve. Each step raises ImproperlyConfigured with a message that says what to do."""
+"""Prepare to serve. A step that fails raises ImproperlyConfigured with a message that says what to do."""
 
 import errno
 import logging
@@ -6,6 +6,10 @@ import os
 import socket
 import subprocess
 import sys
+from importlib import import_module
+from math import ceil
+from pathlib import Path
+from urllib.parse import urlsplit
 from wsgiref.types import WSGIApplication
 
 from django.conf import settings
@@ -13,14 +17,28 @@ from django.core.exceptions import ImproperlyConfigured
 from django.core.servers.basehttp import get_internal_wsgi_application
 from django.db import DatabaseError, connection
 from django.db.migrations.executor import MigrationExecutor
+from django.test import RequestFactory
+from django.urls import resolve, reverse
 from wagtail.models import Site
 
 from cms import health
 from cms.bootstrap import static_files
 from cms.operations.server.proxy import ProxyHeaders
+from search.backends import embedded_engine
+from search.preloading import preload_models
+from signpost.exports.formats import available_formats
 
+_CGROUP = Path("/sys/fs/cgroup")
+_NO_LIMIT = ("max", "-1")
 CONNECTION_MAX_AGE_SECONDS = 600
 SET_UP_COMMAND = (sys.executable, "-m", "signpost", "set_up", "--verbosity=2", "--skip-checks")
+# Between them, these need the spelling lists, the calendar, a guide's text, the urgent panel and the translations.
+SAMPLE_QUERIES = (
+    "swiming club near me this weekend",
+    "how long does the council have to decide whether to assess my son for an ehcp",
+    "my daughter has taken an overdose",
+    "szukam logopedy dla mojego dziecka",
+)
 
 logger = logging.getLogger(__name__)
 
@@ -86,3 +104,54 @@ def load_application() -> WSGIApplication:
         return ProxyHeaders(application, settings.TRUSTED_PROXIES)
     except ValueError as error:
         raise ImproperlyConfigured(f"TRUSTED_PROXIES must list IP addresses or networks: {error}") from error
+
+
+def count_cores(cgroup: Path = _CGROUP) -> int:
+    """Count the cores that this process may use. A container's limit can be far below its host's."""
+    cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
+    limit = _read_limit(cgroup)
+    return min(cores, limit) if limit else cores
+
+
+def _read_limit(cgroup: Path) -> int | None:
+    """Return the quota in whole cores. Control groups give it in one file in version 2, and in two in version 1."""
+    for names in (["cpu.max"], ["cpu/cpu.cfs_quota_us", "cpu/cpu.cfs_period_us"]):
+        try:
+            quota, period = " ".join((cgroup / name).read_text() for name in names).split()
+        except OSError:
+            continue
+        return None if quota in _NO_LIMIT else ceil(int(quota) / int(period))
+    return None
+
+
+def warm_up() -> None:
+    """Load the models, libraries, views, templates and search index.
+
+    Done before the server forks, so that its processes share the result. A failure is only logged, because other pages may work.
+    """
+    preload_models()
+    _preload_libraries()
+    path = reverse("localoffer:search")  # imports every view
+    if settings.SEARCH_URL:
+        return  # forked processes must not share a connection to the cluster
+    try:
+        _render_searches(path)
+    except Exception:
+        logger.exception("A trial search failed.")
+    finally:
+        embedded_engine().disconnect()
+
+
+def _preload_libraries() -> None:
+    try:
+        available_formats()  # imports the PDF and Word libraries
+        import_module("matplotlib.figure")
+    except Exception:
+        logger.exception("The PDF, Word or chart libraries could not be loaded.")
+
+
+def _render_searches(path: str) -> None:
+    view = resolve(path).func
+    requests = RequestFactory(headers={"host": urlsplit(settings.SITE_URL).netloc})
+    for query in SAMPLE_QUERIES:
+        view(requests.get(path, {"q": query}))

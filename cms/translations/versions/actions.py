@@ -1,23 +1,27 @@
 """Create an Easy Read or translation, and change the edition that one belongs to."""
 
+from io import BytesIO
 from typing import Any
 
+from django.core.files.images import ImageFile
 from django.db import transaction
 from django.utils.html import format_html
 from django.utils.text import Truncator, slugify
 from wagtail.coreutils import find_available_slug, get_content_languages
+from wagtail.images.models import Image
 from wagtail.log_actions import log
 from wagtail.models import Locale, Page
 
 from cms.models import StandardPage
-from cms.translations.versions.drawings import add_drawings
 from cms.translations.versions.publishing import take_down_private_versions
 from governance.documents import approval_status
 from governance.documents.priorities import Priority, list_priorities, read_priorities_blocks
 from governance.models import Edition
 from governance.models.hiding.reader import Redactor, as_the_public, unredacted
 from signpost.caching.sites import get_home_page
+from signpost.resources import package_path
 
+_FOLDER = package_path("cms", "data/drawings")
 EASY_READ = "easy-read"
 # These leave room for the format's name, and for a number after the slug.
 _MAX_TITLE_LENGTH = 200
@@ -93,3 +97,16 @@ def set_edition(*, page: StandardPage, edition_id: int | None, is_easy_read: boo
     pages.update(edition=edition_id, version_of=None, is_easy_read=is_easy_read)
     log(page, "wagtail.edit", user=by)
     take_down_private_versions()
+
+
+def add_drawings() -> dict[str, Image]:
+    """Add any that the image library lacks, and return them all by their files' names."""
+    drawings = {}
+    for path in sorted(_FOLDER.glob("*.png"), reverse=True):  # the chooser shows the newest first
+        title = f"Drawing: {path.stem.replace('-', ' ')}"
+        image = Image.objects.filter(title=title).first()
+        if image is None:
+            file = ImageFile(BytesIO(path.read_bytes()), name=path.name)
+            image = Image.objects.create(title=title, file=file)
+        drawings[path.stem] = image
+    return drawings

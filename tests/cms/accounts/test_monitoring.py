@@ -12,7 +12,7 @@ from django.core.management import call_command
 from django.urls import reverse
 from django.utils import timezone
 
-from cms.accounts.sign_in.identities import match_identity
+from cms.accounts.sign_in.single_sign_on import match_identity
 from cms.bootstrap.administrator import create_first_administrator
 from governance.audit import integrity, timeline
 from governance.bodies.actions import appointments, memberships, registers

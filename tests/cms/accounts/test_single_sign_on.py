@@ -13,7 +13,7 @@ from django.core.management import call_command
 from django.test import Client
 from wagtail.models import ModelLogEntry
 
-from cms.accounts.sign_in import session
+from cms.accounts.sign_in import second_factor
 from cms.models import User
 from signpost.inputs.oidc import validate_provider
 from tests.cms.support.sign_in import SECRET, make_code, run_provider, set_claims, use_provider
@@ -185,7 +185,7 @@ def test_user_without_a_password_reauthenticates_with_the_provider(client, sign_
     User.objects.create_superuser("bo@example.org")
     sign_in(client, "bo", email="bo@example.org")
     with monkeypatch.context() as later:
-        later.setattr(session, "RECENT_SECONDS", 0)
+        later.setattr(second_factor, "RECENT_SECONDS", 0)
         assert "Confirm it is you" in client.get("/admin/", follow=True).text
         assert "prompt=login" in client.post("/account/sso/").context["url"]
 

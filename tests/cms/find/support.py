@@ -1,7 +1,7 @@
 from django.contrib.auth.models import Group
 
+from cms.find.admin import KINDS, find_groups
 from cms.find.query import parse_query
-from cms.find.results import KINDS, find_groups
 from cms.models import User
 
 

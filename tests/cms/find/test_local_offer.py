@@ -5,8 +5,8 @@ from django.urls import reverse
 from django.utils import timezone
 from wagtail.models import PageViewRestriction, Site
 
+from cms.find.admin import RESULTS_PER_GROUP, find_groups
 from cms.find.query import parse_query
-from cms.find.results import RESULTS_PER_GROUP, find_groups
 from cms.models import HomePage, SiteSettings, StandardPage
 from localoffer.models import Contact, Location, Phone, Service, ServiceAtLocation, SharedContact
 from search.models import CrisisContact

@@ -1,8 +1,7 @@
 import pytest
 
 from cms.find.admin import SearchForm
-from cms.find.query import parse_query
-from cms.find.text import build_snippet, mark_matches, strip_markup
+from cms.find.query import build_snippet, mark_matches, parse_query, strip_markup
 
 NUMBERS = ["024 7696 0123", "02476960123", "(02476) 960-123", "+44 (0)24 7696 0123", "0044 24\u00a07696.0123"]
 

@@ -12,7 +12,7 @@ from django.test import Client
 from django.urls import reverse
 from wagtail.documents import get_document_model
 
-from cms.middleware import repeated_forms
+from cms.middleware import form_guard
 from cms.middleware.form_tickets import TICKET_FIELD, add_tickets
 from cms.models import User
 from localoffer.models import Service
@@ -109,8 +109,8 @@ class TestRepeats:
         assert get_document_model().objects.count() == 2
 
     def test_a_repeat_stops_waiting_for_a_slow_request_and_saves_nothing(self, editor, form, monkeypatch):
-        monkeypatch.setattr(repeated_forms.Submission, "finish", lambda *arguments: None)
-        monkeypatch.setattr(repeated_forms, "WAIT_SECONDS", 0)
+        monkeypatch.setattr(form_guard.Submission, "finish", lambda *arguments: None)
+        monkeypatch.setattr(form_guard, "WAIT_SECONDS", 0)
         editor.post(ADD, form)
 
         assert editor.post(ADD, form).status_code == 409

@@ -7,7 +7,7 @@ from wagtail.contrib.redirects.models import Redirect
 from cms.launch.demo import old_website
 from cms.models import MissingPath, StandardPage
 from cms.redirects.missing import actions
-from cms.redirects.missing.screening import can_store
+from cms.redirects.missing.actions import can_store
 from signpost.background.counts import flush_all
 from tests.accounts import signed_in
 from tests.cms.support.token_paths import list_token_paths

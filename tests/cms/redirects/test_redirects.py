@@ -7,7 +7,7 @@ from wagtail.documents import get_document_model
 from wagtail.models import ModelLogEntry
 
 from cms.models import StandardPage
-from cms.redirects.forms import RedirectForm
+from cms.redirects.admin import RedirectForm
 from signpost.inputs.limits import MAX_REDIRECT_ROWS
 from tests.accounts import signed_in
 from tests.factories.workbooks import workbook

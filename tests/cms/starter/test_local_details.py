@@ -12,9 +12,8 @@ from django.urls import reverse
 from cms.launch.starter_pages.actions import add_drafts
 from cms.models import User
 from cms.models.approval import turn_on_approval
-from cms.starter import actions, files
+from cms.starter import actions, answers, files
 from cms.starter.files import StarterFile
-from cms.starter.local_details import answers
 from cms.starter.presenters import get_prompts
 from cms.starter.selectors import get_progress
 from localoffer.models import GuidePage

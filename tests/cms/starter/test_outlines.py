@@ -16,9 +16,8 @@ from wagtail.test.utils.form_data import nested_form_data, streamfield
 from cms.launch.starter_pages import actions
 from cms.models import User
 from cms.starter import files
-from cms.starter.local_details.actions import save_answers
-from cms.starter.local_details.answers import get_questions, read_prompts
-from cms.starter.local_details.selectors import get_local_details
+from cms.starter.answers import get_questions, read_prompts
+from cms.starter.local_details import get_local_details, save_answers
 from cms.starter.outlines import read_outline_keys
 from cms.starter.selectors import get_progress
 from localoffer.bootstrap import DATA

@@ -16,7 +16,7 @@ from cms.launch.starter_pages import actions, views
 from cms.models import FooterSettings
 from cms.models.approval import turn_on_approval
 from cms.repairs.safety_advice import correct_safety_advice
-from cms.starter import files, home_tasks, reading_order
+from cms.starter import files, home_tasks
 from cms.starter.actions import apply_update
 from cms.starter.files import LANGUAGE_HELP, START_HERE, StarterFile
 from cms.starter.selectors import get_progress
@@ -162,7 +162,7 @@ def test_pages_are_read_in_the_order_of_need_with_outlines_last(shipped):
         "bereavement",
         "accessibility-strategy",
     ]
-    assert set(reading_order.read_first_keys()) <= set(REAL)
+    assert set(files.read_first_keys()) <= set(REAL)
 
 
 @pytest.mark.parametrize("seconds", [0, 10])

@@ -2,7 +2,7 @@
 
 from markupsafe import Markup, escape
 
-from cms.templating.components import render_cached
+from cms.templating.environment import render_cached
 
 
 def test_component_is_rendered_once_for_the_same_parameters():

@@ -6,7 +6,7 @@ from django.utils.html import strip_tags
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from cms.templating.linkify import linkify_contacts
+from cms.templating.filters import linkify_contacts
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,7 @@ from django.urls import reverse
 from docx.shared import Cm
 from wagtail.images.models import Image
 
-from cms.launch.demo import word as demo_word
+from cms.launch.demo import office_files as demo_word
 from cms.launch.demo.images import illustration
 from cms.models import StandardPage, StrategyPage
 from cms.word import actions, presenters

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from django.urls import resolve, reverse
 
-from cms.operations.logs.redaction import redact_path
+from cms.operations.logs.formatting import redact_path
 from governance.core.files.actions import store_file
 from governance.core.redaction.actions import withhold
 from governance.exceptions import ActionError

@@ -6,7 +6,7 @@ import pytest
 from bs4 import BeautifulSoup
 from django.http import QueryDict
 
-from cms.templating import components
+from cms.templating import environment
 from localoffer.models import Service
 from localoffer.search.carried import carry_to_new_query
 from tests.localoffer.search.support import add_listings
@@ -136,7 +136,7 @@ def test_the_filters_are_chips_on_each_page_and_go_with_every_link_to_another(cl
         assert read_query(chips["Age 7"]) == FAMILY | {"age": ["13"]}
         assert [read_query(link) for link in links] == [FAMILY] * 5
         assert get_hidden_fields(soup.select_one("form[role=search]")) == FAMILY | {"about": [""]}
-    assert "CV6" not in repr(components._rendered)
+    assert "CV6" not in repr(environment._rendered)
 
 
 def test_the_landing_page_passes_the_filters_on(client):

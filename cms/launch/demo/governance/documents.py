@@ -12,11 +12,17 @@ from typing import Any
 from django.utils import timezone
 
 from cms.launch.demo.dates import as_of, weekday
-from cms.launch.demo.governance import engagement, indicators, text_changes, texts, workshops
-from cms.launch.demo.governance.actions import add_reported_meeting
+from cms.launch.demo.governance import annual_plans, draft_strategy, engagement, indicators, texts
 from cms.launch.demo.governance.boards import COUNCIL, add_joiner_and_leaver, create_bodies, create_people
-from cms.launch.demo.governance.plans import annual
-from cms.launch.demo.governance.steps import COMMAND, INVENTED, LONDON, get_person, moment, schedule_meeting
+from cms.launch.demo.governance.steps import (
+    COMMAND,
+    INVENTED,
+    LONDON,
+    add_reported_meeting,
+    get_person,
+    moment,
+    schedule_meeting,
+)
 from cms.launch.demo.governance.texts import Text, read_text
 from cms.launch.demo.images import illustration, image_block
 from cms.models import ActionPlanPage, StrategiesPage, StrategyPage
@@ -160,7 +166,7 @@ def _load_historic_records(bodies: dict[str, Body], documents: dict[str, Documen
         period_starts=date(2024, 9, 1),
         period_ends=date(2025, 8, 31),
     )
-    annual.load_2024(plan_2024)
+    annual_plans.load_2024(plan_2024)
     scrutiny = add_reported_meeting(
         body=bodies["scrutiny"], starts_at=moment(date(2025, 3, 13)), source=PAPER, by=get_person("clerk")
     )
@@ -192,20 +198,20 @@ def _load_annual_plans(document: Document, today: date) -> None:
         first = date(this_year.before.begins, 6, 20)
         with as_of(moment(first - timedelta(weeks=3))):
             last = _start_annual_plan(previous, this_year.before, lead)
-            annual.draft_last_year(last, lead)
+            annual_plans.draft_last_year(last, lead)
         approve_edition(last.edition, first)
         _close_year(previous, last, lead, first)
-        annual.report_past_year(last, "last")
+        annual_plans.report_past_year(last, "last")
         previous = last
 
     first = today - timedelta(weeks=14)
     with as_of(moment(first - timedelta(weeks=3))):
         current = _start_annual_plan(previous, this_year, lead)
-        annual.draft_current_year(current, today)
+        annual_plans.draft_current_year(current, today)
     approve_edition(current.edition, first)
-    annual.finish_summer_action(previous)
+    annual_plans.finish_summer_action(previous)
     _close_year(previous, current, lead, first)
-    annual.report_current_year(current.edition, today)
+    annual_plans.report_current_year(current.edition, today)
 
 
 def _start_annual_plan(previous: PlanYear, year: AcademicYear, lead: Person) -> PlanYear:
@@ -318,7 +324,7 @@ def _load_draft_strategy(bodies: dict[str, Body], documents: dict[str, Document]
             edition=edition,
             by=clerk,
         )
-        workshops.load(edition, lead)
+        draft_strategy.hold_workshop(edition, lead)
         engagement.log_engagements(edition, lead, timezone.localdate())
         _add_papers(edition, lead)
         submission = submit.submit_edition(
@@ -353,7 +359,7 @@ def _load_draft_strategy(bodies: dict[str, Body], documents: dict[str, Document]
             ),
         ],
     )
-    text_changes.load(edition, moment(weekday(today - timedelta(weeks=5))))
+    draft_strategy.make_requested_change(edition, moment(weekday(today - timedelta(weeks=5))))
     submission = edition.passages.get().submissions.latest("stage")
     _schedule_submission(submission, today + timedelta(weeks=3), edition.title, is_held=False)
 

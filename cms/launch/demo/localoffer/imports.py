@@ -1,17 +1,31 @@
-"""Invented imports: a neighbour's directory, with one import awaiting review, clubs for Check times, and schools."""
+"""Invented data in and out: a neighbour's directory, clubs for Check times, schools and webhooks."""
 
 import json
+from datetime import timedelta
+
+from django.utils import timezone
 
 from cms.models import User
 from localoffer.imports.actions.apply import apply
 from localoffer.imports.actions.plan import create_plan, populate_plan
 from localoffer.imports.actions.run import import_services
 from localoffer.imports.sources import rows
-from localoffer.models import CheckedBy, Choice, Service, Source, Way
+from localoffer.models import (
+    CheckedBy,
+    Choice,
+    ListingChange,
+    MessageState,
+    Service,
+    Source,
+    Way,
+    Webhook,
+    WebhookMessage,
+)
 from localoffer.models.imports import SCHOOLS_SOURCE
 from localoffer.reviews.actions.confirm import Confirmer, confirm
 from localoffer.schools.imports.actions import plan_school_import
 from localoffer.schools.imports.extract import read_extract
+from localoffer.webhooks.events import process_queued_changes
 from signpost.resources import package_path
 
 NEIGHBOUR_FILE = package_path("cms.launch.demo", "data/neighbour.json")
@@ -57,3 +71,34 @@ def load_schools() -> None:
         row.same_as = row.duplicates[0]["id"]
         row.save()
     apply(plan=plan, by=editor)
+
+
+def load_webhooks() -> None:
+    """Run after everything that changes listings. Both webhooks are disabled, so nothing is sent."""
+    process_queued_changes()
+    now = timezone.now()
+    webhook = Webhook.objects.create(
+        name="Spires health directory", address="https://spires.example.org/told", is_on=False
+    )
+    Webhook.objects.create(
+        owner=User.objects.get(email="admin@example.org"),
+        name="Neighbouring council",
+        address="https://neighbour.example.org/webhooks/signpost",
+        is_on=False,
+        stopped_because="It took nothing for three days: HTTP 503",
+    )
+    deliveries = (
+        (MessageState.DELIVERED, 1, "HTTP 204"),
+        (MessageState.DELIVERED, 3, "HTTP 200"),
+        (MessageState.GIVEN_UP, 10, "HTTP 503"),
+    )
+    changes = ListingChange.objects.order_by("-pk")[: len(deliveries)]
+    for change, (state, attempts, response) in zip(changes, deliveries, strict=False):
+        WebhookMessage.objects.create(
+            webhook=webhook,
+            change=change,
+            state=state,
+            attempts=attempts,
+            answered=response,
+            last_tried_at=now - timedelta(hours=attempts),
+        )

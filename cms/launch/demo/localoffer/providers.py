@@ -1,14 +1,17 @@
-"""An invented provider with a new listing and a change to review, a quick update, and another person's claim."""
+"""An invented provider with a listing, a change and a calendar to review, a quick update, and another person's claim."""
 
 from datetime import date
 
 from cms.launch.demo.images import illustration
 from cms.models import User
-from localoffer.models import OfferSettings, Provider, ProviderAccess, Service
+from localoffer.calendars.reader import SIX_MONTHS
+from localoffer.models import CalendarFeed, OfferSettings, Provider, ProviderAccess, Schedule, Service
 from localoffer.providers import editable_fields
 from localoffer.providers.actions import changes, claims
 from localoffer.providers.photos import store_photo
+from localoffer.schedules.occurrences import rule_days
 
+LISTING = "Brick-building club"
 EMAIL = "provider@example.org"
 # One provider manages the organisations behind both listings.
 LISTINGS = ("Quiet swim with hoist and pool lift", "Brick-building club")
@@ -80,4 +83,20 @@ def _propose_listing(provider: Provider, sibling: Service) -> None:
             "photo": {"id": photo, "alt": picture.description},
             "email": "drums@example.org",
         },
+    )
+
+
+def load_calendar(day: date) -> None:
+    """Offer the session's usual dates, with one later in the day and another cancelled. The demo fetches nothing."""
+    session = Schedule.objects.of_services(Service.objects.filter(name=LISTING))[0]
+    usual = {"opens": f"{session.opens_at:%H:%M}", "closes": f"{session.closes_at:%H:%M}", "is_cancelled": False}
+    preview = [usual | {"day": each.isoformat()} for each in rule_days(session, day, day + SIX_MONTHS)]
+    preview[1] |= {"opens": "14:00", "closes": "15:30"}
+    preview[2] |= {"is_cancelled": True}
+    CalendarFeed.objects.create(
+        session=session,
+        address="https://calendar.example.org/brickbox.ics",
+        words="brick club",
+        preview=preview,
+        added_on=day,
     )

@@ -9,8 +9,8 @@ from wagtail.admin import messages
 from wagtail.documents.models import Document
 from wagtail.models import Page
 
+from cms.launch.site_import import files
 from cms.launch.site_import.admin.base import ImportScreen
-from cms.launch.site_import.files import actions, selectors
 from cms.models import SiteImport
 from governance.documents.attachments import get_hidden_file_ids
 from signpost.pages.approval import is_approval_required
@@ -21,10 +21,10 @@ class HostsView(ImportScreen):
     page_title = "Files on other websites"
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        return super().get_context_data(hosts=selectors.get_files_by_host(self.site_import).items(), **kwargs)
+        return super().get_context_data(hosts=files.get_files_by_host(self.site_import).items(), **kwargs)
 
     def submit(self, form: Any) -> None:
-        actions.allow_host(site_import=self.site_import, host=self.request.POST.get("host", ""), by=self.by)
+        files.allow_host(site_import=self.site_import, host=self.request.POST.get("host", ""), by=self.by)
 
 
 class _AttachForm(forms.Form):
@@ -32,7 +32,7 @@ class _AttachForm(forms.Form):
         super().__init__(**kwargs)
         readable = Document.objects.exclude(pk__in=get_hidden_file_ids(Document, user)).order_by("pk")
         self._pages: dict[str, Page] = {}
-        for page, documents in selectors.get_unattached(site_import).items():
+        for page, documents in files.get_unattached(site_import).items():
             name = f"page_{page.pk}"
             self._pages[name] = page
             self.fields[name] = forms.ModelMultipleChoiceField(
@@ -63,7 +63,7 @@ class AttachView(ImportScreen):
     def submit(self, form: Any) -> None:
         for page, documents in form.iter_chosen():
             try:
-                actions.attach_documents(page=page, documents=documents, by=self.by)
+                files.attach_documents(page=page, documents=documents, by=self.by)
             except ValidationError as error:
                 reason = " ".join(error.messages)
                 messages.error(self.request, f"Nothing was attached to “{page.draft_title}”. {reason}")

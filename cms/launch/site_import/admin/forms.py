@@ -10,10 +10,10 @@ from wagtail.documents.widgets import AdminDocumentChooser
 from wagtail.models import Page
 from wagtail.permissions import policy_registry
 
-from cms.launch.site_import.address_list import parse_addresses
-from cms.launch.site_import.drafts.moving import find_top_pages
+from cms.launch.site_import.drafts.placement import find_top_pages
 from cms.launch.site_import.extraction.selection import validate_selector
 from cms.launch.site_import.extraction.suggestions import Area
+from cms.launch.site_import.sources.web import parse_addresses
 from cms.models import HomePage, SiteImport, StandardPage
 from signpost.inputs import limits
 from signpost.inputs.uploads import FileSizeValidator

@@ -11,7 +11,7 @@ from wagtail.admin import messages
 
 from cms.launch.site_import import actions, selectors
 from cms.launch.site_import.admin.review import ReviewScreen
-from cms.launch.site_import.drafts.moving import describe_pages_elsewhere
+from cms.launch.site_import.drafts.placement import describe_pages_elsewhere
 from cms.launch.site_import.review.nearest import NearestPages
 from cms.models import OldPage
 

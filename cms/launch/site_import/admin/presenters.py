@@ -1,20 +1,23 @@
 """Previews and results, prepared for the templates."""
 
 from collections import Counter
+from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
-from django.utils.safestring import SafeString
+from django.utils.html import format_html, format_html_join
+from django.utils.safestring import SafeString, mark_safe
 
 from cms.launch.site_import import answers, redirects, selectors
 from cms.launch.site_import.conversion.parts import convert
-from cms.launch.site_import.conversion.preview import render_preview
-from cms.launch.site_import.drafts.moving import describe_pages_elsewhere
-from cms.launch.site_import.files.selectors import get_files_by_host, get_unattached
+from cms.launch.site_import.drafts.placement import describe_pages_elsewhere
+from cms.launch.site_import.files import get_files_by_host, get_unattached
 from cms.launch.site_import.local_text import list_parts
 from cms.models import OldPage, SiteImport
 from cms.starter.selectors import get_submitted_page_ids
 from cms.word.parts import Part
+from signpost.blocks import ContentStreamBlock
+from signpost.exports.direction import add_directions
 
 
 @dataclass(frozen=True)
@@ -80,3 +83,22 @@ def _describe_status(old_page: OldPage, *, is_awaiting_approval: bool) -> str:
     if old_page.page.live:
         return "Published, with a newer draft" if old_page.page.has_unpublished_changes else "Published"
     return "Edited draft" if old_page.is_edited else "Draft"
+
+
+def render_preview(parts: Iterable[Part]) -> SafeString:
+    """Return HTML that loads nothing: images and videos are named, and accordions are open."""
+    html = "\n".join(_render_part(part) for part in parts)
+    return mark_safe(add_directions(html))  # noqa: S308 (each part escapes its own text)
+
+
+def _render_part(part: Part) -> SafeString:
+    match part.type:
+        case "image":
+            return format_html("<p><i>[Image: {alt}]</i> {caption}</p>", **part.value)
+        case "video":
+            return format_html("<p><i>[Video: {title}]</i></p>", **part.value)
+        case "accordion":
+            sections = [(section["title"], _render_part(Part("paragraph", section["text"]))) for section in part.value]
+            return format_html_join("", "<details open><summary>{}</summary>{}</details>", sections)
+    block = ContentStreamBlock.base_blocks[part.type]
+    return format_html("{}", block.render(block.to_python(part.value)))

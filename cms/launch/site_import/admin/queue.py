@@ -16,8 +16,8 @@ from wagtail.models import Page
 from cms.launch.site_import import actions, selectors
 from cms.launch.site_import.admin import presenters
 from cms.launch.site_import.admin.overview import ROWS_PER_SCREEN
+from cms.launch.site_import.admin.presenters import render_preview
 from cms.launch.site_import.admin.review import PageScreen
-from cms.launch.site_import.conversion.preview import render_preview
 from cms.launch.site_import.review.nearest import NearestPages
 from cms.models import OldPage
 from cms.word.parts import Part

@@ -9,7 +9,7 @@ from typing import cast
 import nh3
 from bs4 import BeautifulSoup, NavigableString, Tag
 
-from cms.launch.site_import.conversion import embeds, images, links, outline, sections
+from cms.launch.site_import.conversion import images, links, outline, sections
 from cms.launch.site_import.conversion.elements import get_attribute, get_class_words, get_text
 from cms.launch.site_import.conversion.inline import MARKS, Style
 from cms.launch.site_import.conversion.reader import BLOCK_TAGS, Reader
@@ -73,9 +73,9 @@ def convert(body: Tag) -> Conversion:
     _limit_depth(root)
     _tidy(root)
     images.remove_icons(root, notices)
-    embeds.replace_embeds(root, notices)
+    sections.replace_embeds(root, notices)
     sections.normalise_sections(root)
-    embeds.remove_forms(root, notices)
+    sections.remove_forms(root, notices)
     sections.note_hidden_text(root, notices)
     anchors = links.normalise_links(root, notices)
     images.normalise_images(root, notices)

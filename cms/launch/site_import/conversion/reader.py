@@ -1,6 +1,7 @@
 """Read nested, untidy HTML into a flat list of items. An unknown element gives up its text, so none is lost."""
 
-from collections.abc import Iterable
+import re
+from collections.abc import Callable, Iterable
 from html import escape
 from itertools import groupby
 from string import ascii_lowercase
@@ -8,13 +9,17 @@ from string import ascii_lowercase
 from bs4 import PageElement, Tag
 from django.utils.html import format_html
 
-from cms.launch.site_import.conversion import outline, tables
+from cms.launch.site_import.conversion import outline
 from cms.launch.site_import.conversion.elements import HEADINGS, get_attribute, get_class_words, get_text
 from cms.launch.site_import.conversion.inline import Paragraph, Style
-from cms.launch.site_import.conversion.outline import Item
+from cms.launch.site_import.conversion.outline import Item, remove_bold, simplify_for_cell
 from signpost.inputs import limits
+from signpost.tables.html_grid import get_span, list_rows
 from signpost.word.notices import Notices
 
+Row = list[Tag]
+
+_BOLD = re.compile("<b>.*?</b>")
 BLOCK_TAGS = {
     *HEADINGS,
     *("p", "div", "section", "article", "main", "aside", "header", "footer", "nav", "address", "center", "pre", "hr"),
@@ -98,13 +103,13 @@ class Reader:
         return outline.make_list(tag.name, entries, numbers)
 
     def _read_table(self, tag: Tag, style: Style) -> list[Item]:
-        rows = tables.get_rows(tag)
-        if tables.is_layout(tag, rows):
+        rows = get_rows(tag)
+        if _is_layout(tag, rows):
             return self.read(tag.contents, style)
-        size = tables.count_cells(rows)
+        size = _count_cells(rows)
         if size <= self._cells_left:
             self._cells_left -= size
-            return tables.make_table(tag, rows, lambda part: self.read(part.contents, style.apply(part)))
+            return make_table(tag, rows, lambda part: self.read(part.contents, style.apply(part)))
         self._notices.add("large_table")
         for row in rows:
             for cell in row:
@@ -142,3 +147,73 @@ def _get_box_style(tag: Tag) -> str:
     if words & _BOX_WORDS or tag.name in ("aside", "address") or tag.get("role") in ("note", "alert"):
         return "information"
     return ""
+
+
+def get_rows(table: Tag) -> list[Row]:
+    rows = list_rows(table)
+    rows.sort(key=lambda row: row.parent is not None and row.parent.name == "tfoot")
+    return [list(row.find_all(["td", "th"], recursive=False)) for row in rows]
+
+
+def _is_layout(table: Tag, rows: list[Row]) -> bool:
+    filled_rows = [[cell for cell in row if get_text(cell)] for row in rows]
+    filled_rows = [row for row in filled_rows if row]
+    cells = [cell for row in filled_rows for cell in row]
+    if len(filled_rows) < 2:
+        return True
+    if any(cell.name == "th" for cell in cells):
+        return False
+    if table.get("role") in ("presentation", "none") or len(cells) == len(filled_rows):
+        return True
+    return any(map(_holds_page_content, cells))
+
+
+def _holds_page_content(cell: Tag) -> bool:
+    heading = cell.find(HEADINGS[:3])
+    return bool(cell.find("table")) or (heading is not None and get_text(heading) != get_text(cell))
+
+
+def _count_cells(rows: list[Row]) -> int:
+    """Return the size of the grid without building it, because spans can make it huge."""
+    widths = [0] * len(rows)
+    for top, row in enumerate(rows):
+        for cell in row:
+            for y in range(top, min(top + get_span(cell, "rowspan"), len(rows))):
+                widths[y] += get_span(cell, "colspan")
+            if widths[top] * len(rows) > limits.MAX_PAGE_CELLS:
+                return widths[top] * len(rows)
+    return max(widths) * len(rows)
+
+
+def make_table(table: Tag, rows: list[Row], read: Callable[[Tag], list[Item]]) -> list[Item]:
+    """Return the table, after any text that was in it but in no cell. `read` returns an element's contents."""
+    html = ""
+    for number, row in enumerate(rows):
+        contents = [simplify_for_cell(read(cell)) for cell in row]
+        is_header = number == 0 and _is_header(row, contents)
+        cells = [_render_cell(cell, items, is_header=is_header) for cell, items in zip(row, contents, strict=True)]
+        html += f"<tr>{''.join(cells)}</tr>"
+        for cell in row:
+            cell.extract()
+    before = read(table)
+    if table.find("caption") and len(before) == 1 and before[0].name == "p" and "<a " not in before[0].html:
+        html = f"<caption>{before.pop().html}</caption>{html}"
+    return [*before, Item("table", html)]
+
+
+def _is_header(row: Row, contents: list[list[Item]]) -> bool:
+    for cell, items in zip(row, contents, strict=True):
+        is_bold = not any(Item("p", _BOLD.sub("", item.html)).text.strip(" :") for item in items)
+        if cell.name != "th" and not is_bold and not cell.find_parent("thead"):
+            return False
+    return True
+
+
+def _render_cell(cell: Tag, items: list[Item], *, is_header: bool) -> str:
+    html = ""
+    for item in items:
+        if cell.name == "th" and item.name == "p":  # the table block has no row headings
+            item = Item("p", f"<b>{remove_bold(item.html)}</b>")
+        html += item.render()
+    spans = f' colspan="{get_span(cell, "colspan")}" rowspan="{get_span(cell, "rowspan")}"'
+    return Item("th" if is_header else "td", html, attributes=spans).render()

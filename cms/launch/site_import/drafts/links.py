@@ -11,8 +11,7 @@ from django.utils.text import capfirst
 
 from cms.launch.site_import.conversion.blocks import get_links
 from cms.launch.site_import.drafts.content import Draft
-from cms.launch.site_import.drafts.file_names import needs_title
-from cms.launch.site_import.drafts.files import FileImporter
+from cms.launch.site_import.drafts.files import FileImporter, needs_title
 from cms.launch.site_import.old_urls import format_url, get_segments, has_origin
 from cms.launch.site_import.sources.addresses import UrlMap, get_host, get_key
 from cms.launch.site_import.sources.file_links import has_file_extension, looks_like_download, may_lead_to_files

@@ -11,14 +11,14 @@ from wagtail.models import Page
 
 from cms.launch.site_import import local_text, redirects, selectors, stored_copies
 from cms.launch.site_import.conversion.blocks import build_blocks
-from cms.launch.site_import.drafts import anchors, placement, removal
-from cms.launch.site_import.drafts.content import Draft, prepare_draft
+from cms.launch.site_import.drafts import placement, removal
+from cms.launch.site_import.drafts.content import Draft, place_in_guides, prepare_draft
 from cms.launch.site_import.drafts.files import FileImporter
 from cms.launch.site_import.drafts.links import PageLinks, SiteLinks
 from cms.launch.site_import.old_urls import format_url, walk_tree
 from cms.launch.site_import.progress import Progress
 from cms.launch.site_import.reading import record_failure
-from cms.launch.site_import.sources.retries import Wait
+from cms.launch.site_import.sources.downloader import Wait
 from cms.models import OldPage, SiteImport, StandardPage
 from localoffer.models import GuideTerm, Term
 from signpost.caching.sites import get_home_page
@@ -50,7 +50,7 @@ class DraftWriter:
                         self._apply_choice(old_page, prepared[old_page], ancestors)
                 progress.advance()
 
-        self.drafts |= anchors.place_in_guides(self.drafts)
+        self.drafts |= place_in_guides(self.drafts)
         site_links = SiteLinks(self.old_pages, self.drafts, self.files)
         progress.start(len(self.drafts))
         for old_page, draft in self.drafts.items():

@@ -13,7 +13,7 @@ from wagtail.models import Page, ReferenceIndex
 
 from cms.launch.site_import import redirects, selectors, stored_copies
 from cms.launch.site_import.drafts.placement import amend_page
-from cms.launch.site_import.files.selectors import get_pages_replacing, is_attached
+from cms.launch.site_import.files import get_pages_replacing, is_attached
 from cms.launch.site_import.old_urls import hash_key
 from cms.launch.site_import.progress import Progress
 from cms.models import OldPage, SiteImport

@@ -6,16 +6,14 @@ from datetime import date
 from bs4 import BeautifulSoup, Tag
 from lxml.html import Element, HtmlElement, tostring
 
-from cms.launch.site_import.extraction.areas import divide_page
-from cms.launch.site_import.extraction.boilerplate import remove_boilerplate
-from cms.launch.site_import.extraction.breadcrumbs import remove_breadcrumbs
+from cms.launch.site_import.extraction.areas import divide_page, find_downloads, restore_downloads
+from cms.launch.site_import.extraction.boilerplate import remove_boilerplate, remove_breadcrumbs
 from cms.launch.site_import.extraction.dates import read_metadata_date, take_label_date
-from cms.launch.site_import.extraction.downloads import find_downloads, restore_downloads
 from cms.launch.site_import.extraction.elements import TRUNCATED, contains, get_line, get_sample, get_text
 from cms.launch.site_import.extraction.hidden import find_withdrawn, remove_withdrawn
 from cms.launch.site_import.extraction.layout import Layout, read_layout
 from cms.launch.site_import.extraction.links import make_absolute
-from cms.launch.site_import.extraction.repeats.candidates import Candidate, drop_repeats, list_candidates
+from cms.launch.site_import.extraction.repeats import Candidate, drop_repeats, list_candidates
 from cms.launch.site_import.extraction.titles import find_summary, guess_title, read_heading
 
 _TABLE_PARTS = ("thead", "tbody", "tfoot", "tr", "td", "th")

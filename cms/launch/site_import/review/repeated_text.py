@@ -7,7 +7,7 @@ from django.db import transaction
 
 from cms.launch.site_import import reading, selectors
 from cms.launch.site_import.extraction.content import read_candidates
-from cms.launch.site_import.extraction.repeats.candidates import Candidate, Repeat, list_repeats
+from cms.launch.site_import.extraction.repeats import Candidate, Repeat, list_repeats
 from cms.launch.site_import.progress import Progress
 from cms.models import SiteImport
 

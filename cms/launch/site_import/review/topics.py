@@ -4,7 +4,7 @@ import re
 
 from cms.launch.site_import.extraction.content import Content
 from cms.launch.site_import.old_urls import get_segments
-from cms.launch.site_import.review.similar import SimilarPages
+from cms.launch.site_import.review.nearest import SimilarPages
 from cms.models import OldPage
 from localoffer.models import GuideTerm, Kind, Term
 from localoffer.suggestions.suggester import Suggester

@@ -6,10 +6,11 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from urllib.parse import urlsplit
 
-from cms.launch.site_import.sources import addresses, markup, non_pages
+from cms.launch.site_import.sources import addresses, markup
 from cms.launch.site_import.sources.base import Failure, Resource, report_page_limit
 from cms.launch.site_import.sources.downloader import Downloader
 from cms.launch.site_import.sources.markup import check_page_size
+from cms.launch.site_import.sources.non_pages import is_data, is_print_url
 from signpost.inputs import limits
 
 
@@ -59,7 +60,7 @@ class Crawler:
         if key in self._queued_keys:
             return
         self._queued_keys.add(key)
-        if "?" in key or non_pages.is_print_url(url):
+        if "?" in key or is_print_url(url):
             self._late_queue.append(url)
         else:
             self._queue.append(url)
@@ -92,7 +93,7 @@ class Crawler:
             elif url in self._chosen_urls and _is_home_page(result.url) and not _is_home_page(url):
                 self._failure_count += 1
                 yield report_home_redirect(url)
-            elif is_page(result) and not non_pages.is_data(result.content):
+            elif is_page(result) and not is_data(result.content):
                 yield from self.visit(result)
             else:
                 self.non_page_urls.append(url)
@@ -108,7 +109,7 @@ class Crawler:
         if key in self._page_urls:
             yield from self._add_aliases(page, self._page_urls[key])
             return
-        if non_pages.is_print_url(page.url) and found.titles & self._titles:
+        if is_print_url(page.url) and found.titles & self._titles:
             self.non_page_urls += [page.url, *page.aliases]
             return
 

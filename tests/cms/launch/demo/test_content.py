@@ -6,8 +6,8 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from cms.launch.demo.governance.plans import reform
-from cms.links.reachability import find_unreachable_pages
+from cms.launch.demo.governance import reform_plan
+from cms.launch.onboarding.reachability import find_unreachable_pages
 from cms.models import User
 from governance.audit import integrity
 from governance.core.ledger import corrections
@@ -161,7 +161,7 @@ def test_meetings_are_on_weekdays(demonstration):
 
 
 def test_a_three_year_plan_is_in_its_fifth_round_beside_the_annual_plan(demonstration, client):
-    year = PlanYear.objects.get(edition__document__slug=reform.SLUG)
+    year = PlanYear.objects.get(edition__document__slug=reform_plan.SLUG)
     *closed, current = year.rounds.all()
     answers = SubmittedUpdate.objects.filter(round=current)
 
@@ -174,7 +174,7 @@ def test_a_three_year_plan_is_in_its_fifth_round_beside_the_annual_plan(demonstr
 
 
 def test_the_three_year_plan_has_four_invented_risks_that_have_moved(demonstration):
-    risks = list_open_risks([PlanYear.objects.get(edition__document__slug=reform.SLUG)])
+    risks = list_open_risks([PlanYear.objects.get(edition__document__slug=reform_plan.SLUG)])
 
     assert [row.movement for row in risks] == ["Rose", "Rose", "No change", "Fell"]
     assert all("Invented" in row.risk.description for row in risks)

@@ -11,7 +11,7 @@ from django.urls import reverse
 from django.utils.html import escape
 
 from cms.launch.onboarding import completion
-from cms.launch.onboarding.boards.forms import OTHER_BODIES
+from cms.launch.onboarding.forms import OTHER_BODIES
 from cms.models import User
 from governance.approvals.prior_approvals.actions import accept_document, add_document
 from governance.core.files.actions import store_file

@@ -8,8 +8,8 @@ from django.urls import reverse
 from wagtail.models import PageViewRestriction
 
 from cms.appointments.actions import NewPerson, appoint_officer, end_appointment
-from cms.launch.onboarding.questions import search_common_questions
-from cms.links.reachability import find_unreachable_pages
+from cms.launch.onboarding.going_live import search_common_questions
+from cms.launch.onboarding.reachability import find_unreachable_pages
 from cms.models import StandardPage, User
 from governance.exceptions import ActionError
 from governance.models import Appointment, LedgerEntry
@@ -78,7 +78,7 @@ def test_dashboard_runs_no_search_and_links_to_the_checklist_until_it_is_finishe
     link = "Open the set-up list"
     signed_in("Auditor").post(URL, {"finish": ""})
 
-    with mock.patch("cms.launch.onboarding.questions.search_page_filters", side_effect=AssertionError):
+    with mock.patch("cms.launch.onboarding.going_live.search_page_filters", side_effect=AssertionError):
         assert link in editor.get("/admin/").text
         assert link not in editor.post(URL, {"finish": ""}, follow=True).text
         assert link in editor.post(URL, {"reopen": ""}, follow=True).text
@@ -86,7 +86,7 @@ def test_dashboard_runs_no_search_and_links_to_the_checklist_until_it_is_finishe
 
 @pytest.mark.parametrize(("is_partial", "answer"), [(False, "Blue Badge"), (True, "")])
 def test_partial_match_does_not_answer_a_question(is_partial, answer):
-    with mock.patch("cms.launch.onboarding.questions.search_page_filters") as search:
+    with mock.patch("cms.launch.onboarding.going_live.search_page_filters") as search:
         search.return_value.result.hits = [Hit("1", "guide", "Blue Badge", "/", "", "", only_fills=is_partial)]
         assert search_common_questions()[0].answer == answer
 

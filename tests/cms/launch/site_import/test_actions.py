@@ -21,7 +21,7 @@ from wagtail.search.backends import get_search_backend
 from cms.launch.site_import import actions, selectors, stored_copies
 from cms.launch.site_import.drafts import pages
 from cms.launch.site_import.drafts.content import is_advice, prepare_draft
-from cms.launch.site_import.drafts.file_names import choose_title
+from cms.launch.site_import.drafts.files import choose_title
 from cms.launch.site_import.sources.base import Failure, Resource
 from cms.models import HomePage, OldPage, SiteImport, SiteSettings, StandardPage, User
 from cms.models.settings_form import SiteSettingsForm

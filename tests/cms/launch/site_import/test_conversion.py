@@ -8,9 +8,9 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from wagtail.admin.rich_text.converters.contentstate import ContentstateConverter
 
+from cms.launch.site_import.admin.presenters import render_preview
 from cms.launch.site_import.conversion.blocks import build_blocks, get_links
 from cms.launch.site_import.conversion.parts import convert
-from cms.launch.site_import.conversion.preview import render_preview
 from signpost.blocks import ContentStreamBlock
 from signpost.blocks.text import NESTED_FEATURES, PARAGRAPH_FEATURES
 from signpost.errors import error_codes

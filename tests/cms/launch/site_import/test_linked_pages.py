@@ -8,12 +8,11 @@ from django.core.management import call_command
 from django.urls import reverse
 
 from cms.launch.site_import import actions, selectors
-from cms.launch.site_import.address_list import parse_addresses
 from cms.launch.site_import.admin.forms import StartForm
 from cms.launch.site_import.review.linked_pages import find_linked_pages
 from cms.launch.site_import.sources.addresses import UNKNOWN_ORIGIN
 from cms.launch.site_import.sources.saved import SavedSource
-from cms.launch.site_import.sources.web import WebSource
+from cms.launch.site_import.sources.web import WebSource, parse_addresses
 from cms.models import SiteImport, User
 from signpost.inputs import limits
 from tests.cms.launch.site_import.sources.support import make_page, read_outcomes

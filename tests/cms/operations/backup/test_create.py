@@ -7,7 +7,7 @@ import pytest
 from django.db import connection, transaction
 
 from cms.models import JobRun
-from cms.operations.backup import databases, postgresql_clients
+from cms.operations.backup import databases, postgresql
 from governance.core.files import storage
 from governance.core.ledger import signing_keys
 from signpost.background.locks import file_lock
@@ -107,7 +107,7 @@ def test_failed_backup_leaves_no_file_and_is_recorded(site, tmp_path, monkeypatc
 @pytest.mark.only_on("postgresql")
 def test_missing_pg_dump_is_explained(site, tmp_path, monkeypatch):
     monkeypatch.setenv("PATH", str(tmp_path))
-    monkeypatch.setattr(postgresql_clients, "VERSIONED_FOLDERS", ())
+    monkeypatch.setattr(postgresql, "VERSIONED_FOLDERS", ())
     assert get_error_code("backup", tmp_path / "site.zip") == "client_missing"
 
 
@@ -118,13 +118,13 @@ def test_only_clients_of_the_servers_version_are_used(site, tmp_path, monkeypatc
     run("backup", tmp_path / "site.zip")
 
     monkeypatch.setenv("PATH", str(newer))
-    monkeypatch.setattr(postgresql_clients, "VERSIONED_FOLDERS", ())
+    monkeypatch.setattr(postgresql, "VERSIONED_FOLDERS", ())
     assert get_error_code("backup", tmp_path / "second.zip") == "client_version"
 
 
 @pytest.mark.only_on("postgresql")
 def test_unreadable_dump_is_not_a_backup(site, tmp_path, monkeypatch):
-    real = postgresql_clients.find_matching("pg_dump")
+    real = postgresql.find_matching("pg_dump")
     script = f'{real.path} "$@"; for last; do :; done; truncate --size=-2000 "${{last#--file=}}"'
     folder = install_client(tmp_path / "faulty", "pg_dump", version=real.version, script=script)
     monkeypatch.setenv("PATH", f"{folder}:{os.environ['PATH']}")

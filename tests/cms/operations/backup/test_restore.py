@@ -9,7 +9,7 @@ from django.db import connection
 from django.utils import timezone
 
 from cms.models import JobRun
-from cms.operations.backup import archive, postgresql_clients, restore, restore_log, site_files
+from cms.operations.backup import archive, postgresql, restore, restore_log, site_files
 from governance.core.ledger import chain, checkpoints, signing_keys
 from search.indexing import actions as indexing
 from tests.cms.operations.backup.sites import (
@@ -86,16 +86,16 @@ def backup(committed, tmp_path, monkeypatch):
 @pytest.mark.only_on("postgresql")
 def test_newer_pg_restore_loads_an_older_server(backup, tmp_path, monkeypatch):
     """From version 17, pg_restore starts with a setting that older servers reject."""
-    real = postgresql_clients.find_matching("pg_restore").path
+    real = postgresql.find_matching("pg_restore").path
     add_setting = "sed -i 's/^SET lock_timeout/SET transaction_timeout = 0;\\n&/'"
     script = f"""case "$*" in *--dbname*) exit 1;; esac; {real} "$@" || exit
         for each; do case $each in --file=*) {add_setting} "${{each#--file=}}";; esac; done"""
     monkeypatch.setenv(
         "PATH", f"{install_client(tmp_path / 'newer', 'pg_restore', version=99, script=script)}:{os.environ['PATH']}"
     )
-    find_all = postgresql_clients.find_all
+    find_all = postgresql.find_all
     monkeypatch.setattr(
-        postgresql_clients,
+        postgresql,
         "find_all",
         lambda name: [each for each in find_all(name) if name == "psql" or each.version == 99],
     )

@@ -8,8 +8,7 @@ from django.utils import timezone
 
 from cms.models import JobRun
 from cms.operations.jobs import schedule, scheduler
-from cms.operations.jobs.schedule import Job, get_schedule
-from cms.operations.jobs.timing import Daily, Every, Monthly
+from cms.operations.jobs.schedule import Daily, Every, Job, Monthly, get_schedule
 from governance.audit import integrity
 
 NIGHT = Daily(time(2, 15))

@@ -15,8 +15,7 @@ from django.test.utils import CaptureQueriesContext
 
 from cms.models import JobRun
 from cms.operations.jobs import SHUTDOWN_SECONDS, heartbeats, scheduler
-from cms.operations.jobs.schedule import Job
-from cms.operations.jobs.timing import Every
+from cms.operations.jobs.schedule import Every, Job
 from cms.operations.jobs.worker import Worker
 from cms.operations.memory import HAS_GLIBC
 from cms.operations.server.supervisor import STOP_SECONDS

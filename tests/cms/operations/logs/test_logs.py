@@ -5,8 +5,7 @@ import re
 
 import pytest
 
-from cms.operations.logs.formatting import LogFormatter
-from cms.operations.logs.redaction import redact_text
+from cms.operations.logs.formatting import LogFormatter, redact_text
 from cms.operations.server.proxy import FROM_TRUSTED_PROXY
 from tests.cms.support.file_paths import list_file_paths
 from tests.cms.support.token_paths import list_token_paths

@@ -2,7 +2,7 @@
 
 import pytest
 
-from cms.operations.server.cores import count_cores
+from cms.operations.server.startup import count_cores
 
 
 @pytest.mark.parametrize(

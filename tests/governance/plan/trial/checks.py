@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 from openpyxl import load_workbook
 
-from cms.find.action_items import PlanActionSource
+from cms.find.meetings import PlanActionSource
 from governance.models import BoardReport
 from governance.plan.actions import progress
 from governance.plan.exports import plan_workbook

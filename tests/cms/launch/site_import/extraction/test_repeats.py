@@ -3,10 +3,10 @@
 import pytest
 from bs4 import BeautifulSoup
 
+from cms.launch.site_import.admin.presenters import render_preview
 from cms.launch.site_import.conversion.parts import convert
-from cms.launch.site_import.conversion.preview import render_preview
 from cms.launch.site_import.extraction.content import extract_content, read_candidates
-from cms.launch.site_import.extraction.repeats.candidates import list_repeats
+from cms.launch.site_import.extraction.repeats import list_repeats
 
 URL = "https://example.org/send/"
 LINKS = '<ul><li><a href="/news">News</a></li><li><a href="/jobs">Jobs</a></li></ul>'

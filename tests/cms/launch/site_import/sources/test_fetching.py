@@ -10,7 +10,7 @@ from django.utils.http import http_date
 from wagtail.documents.models import Document
 
 from cms.launch.site_import import progress, selectors, tasks
-from cms.launch.site_import.sources import markup, retries
+from cms.launch.site_import.sources import downloader, markup
 from cms.launch.site_import.sources.saved import SavedSource
 from cms.launch.site_import.sources.web import WebSource
 from cms.models import HomePage, SiteImport, User
@@ -24,7 +24,7 @@ ALL_READ = {"/": "read", "/a": "read", "/b": "read"}
 @pytest.fixture(autouse=True)
 def slowdowns(monkeypatch):
     seconds = []
-    monkeypatch.setattr(retries, "time", SimpleNamespace(sleep=seconds.append))
+    monkeypatch.setattr(downloader, "time", SimpleNamespace(sleep=seconds.append))
     return seconds
 
 

@@ -1,1 +1,0 @@
-"""One form that creates the usual boards."""

@@ -1,1 +1,0 @@
-"""One form for what every council enters first."""

@@ -1,1 +1,0 @@
-"""One form for the local details that the starter pages prompt for."""
