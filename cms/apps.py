@@ -9,7 +9,6 @@ class CmsConfig(AppConfig):
     def ready(self) -> None:
         from cms.accounts import signal_handlers as account_signal_handlers
         from cms.integrations import (
-            board_search,
             built_in_pages,
             consultation_comments,
             decision_search,
@@ -45,7 +44,6 @@ class CmsConfig(AppConfig):
         NewsPage.base_form_class = NewsForm
         sqlite_lookups.install()
         table_versions.install()
-        board_search.register()
         built_in_pages.register()
         consultation_comments.register()
         decision_search.register()

@@ -1,6 +1,6 @@
-"""Index decisions for search.
+"""Index the boards and their decisions for search.
 
-They appear for queries that match their text or ask about plans, boards or decisions, but not in the results for
+Decisions appear for queries that match their text or ask about plans, boards or decisions, but not in the results for
 families looking for help.
 """
 
@@ -9,24 +9,27 @@ from typing import Any
 
 from django.db.models import Model
 from django.db.models.signals import post_save
+from django.urls import reverse
 from django.utils.html import strip_tags
 
 from governance.decisions.public import decision_list
 from governance.decisions.public import presenters as decision_presenters
-from governance.models import Decision, Edition, Minutes
+from governance.models import Body, Decision, Edition, Minutes
 from governance.models.decisions.decision import DecisionQuerySet
 from governance.models.hiding import reader
 from governance.signals import record_changed
 from search import registry
-from search.documents import SearchDocument
+from search.documents import BOARD, SearchDocument
 from search.indexing import outbox
 
 SOURCE = "decision"
 
 
 def register() -> None:
-    """Register decisions as a search source, and queue each change for reindexing in the same transaction."""
+    """Register both as search sources, and queue each change for reindexing in the same transaction."""
     registry.register_source(registry.build_row_source(SOURCE, build_public_documents))
+    registry.register_source(registry.build_row_source(BOARD, _build_board_documents))
+    post_save.connect(_on_board_saved, sender=Body)
     record_changed.connect(_on_record_changed)
     post_save.connect(_on_minutes_saved, sender=Minutes)
 
@@ -81,3 +84,28 @@ def _describe_date(decision: Decision) -> str:
     """Return the date and status, so that a draft or withdrawn decision is not mistaken for a final one."""
     status = decision.taken_back or ("" if decision.is_settled else "draft, not yet confirmed")
     return ", ".join(filter(None, (decision.date_text, status)))
+
+
+def _build_board_documents(pks: Collection[int] | None) -> list[SearchDocument]:
+    """Only a board's names are indexed, because they are never redacted."""
+    bodies = Body.objects.all()
+    if pks is not None:
+        bodies = bodies.filter(pk__in=pks)
+    return [_build_board_document(body) for body in bodies]
+
+
+def _build_board_document(body: Body) -> SearchDocument:
+    return SearchDocument(
+        id=f"{BOARD}:{body.pk}",
+        kind=BOARD,
+        url=reverse("governance:body", kwargs={"slug": body.slug}),
+        title=body.name,
+        summary="Its next and past meetings, with their papers, and its members.",
+        other_names="\n".join(former["name"] for former in body.former_names),
+        terms="Next meeting\nLast meeting\nDates and times\nAgenda\nPapers\nMinutes\nMembers\nChair\nAttend",
+        reach="city",
+    )
+
+
+def _on_board_saved(instance: Body, **kwargs: Any) -> None:
+    outbox.enqueue_rows(BOARD, [instance.pk])

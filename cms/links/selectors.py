@@ -9,7 +9,7 @@ from wagtail.models import Page
 from cms.alerts.links import is_dead_link
 from cms.links.sources import Link, Source, iter_sources
 from cms.media.addresses import find_document
-from cms.redirects.listings import find_listing_url
+from cms.redirects.matching import find_listing_url
 from governance.documents import approval_status, attachments
 from governance.documents.pages import GovernedPage
 from localoffer.models import WebLink

@@ -9,9 +9,8 @@ from django.urls import is_valid_path
 from django.utils.deprecation import MiddlewareMixin
 from wagtail.contrib.redirects.models import Redirect
 
-from cms.redirects.listings import find_listing_url
 from cms.redirects.live_paths import find_page_path, is_live
-from cms.redirects.matching import find_redirect
+from cms.redirects.matching import find_listing_url, find_redirect
 from cms.redirects.missing.actions import count_request
 from signpost.caching.sites import find_site
 from signpost.pages.old_urls import INDEX_SCRIPT, OldUrl

@@ -7,8 +7,8 @@ from cms.repairs import (
     erasures,
     facilities,
     indicators,
-    job_names,
     legal_pages,
+    names,
     night_hours,
     prices,
     review_dates,
@@ -17,14 +17,13 @@ from cms.repairs import (
     session_prices,
     strategy_priorities,
     synonyms,
-    term_names,
 )
 from localoffer.reviews.actions.flag import flag_date_conflicts
 
 # In order. Each changes nothing on a new site, or when it is run again.
 _REPAIRS: tuple[Callable[[], object], ...] = (
     legal_pages.update_unedited_pages,
-    term_names.rename_default_terms,
+    names.rename_default_terms,
     session_details.convert_session_notes,
     prices.move_stated_prices,
     session_prices.store_prices_once,
@@ -43,7 +42,7 @@ _REPAIRS: tuple[Callable[[], object], ...] = (
     indicators.set_default_questions,
     indicators.stop_judging_appeals,
     indicators.mark_provisional_figures,
-    job_names.rename_jobs,
+    names.rename_jobs,
     strategy_priorities.store_guessed_priorities,
 )
 

@@ -24,7 +24,7 @@ from cms.templating import filters, navigation
 from cms.templating.filters import linkify_contacts
 from cms.templating.metadata import page_metadata
 from cms.translations import selectors as translations
-from cms.translations.versions.presenters import build_version_label
+from cms.translations.versions.public_text import build_version_label
 from governance.coproduction.consultations.public import open_consultations
 from governance.core.files import snapshot_html
 from governance.models.delivery import action_statuses

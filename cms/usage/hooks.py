@@ -5,7 +5,7 @@ from wagtail.admin.auth import permission_required
 
 from cms import site
 from cms.usage import admin, report
-from cms.usage.unmet_needs import UnmetNeedView
+from cms.usage.admin import UnmetNeedView
 from signpost import features
 from signpost.admin_menu import has_permission
 

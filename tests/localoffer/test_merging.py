@@ -10,7 +10,7 @@ from django.urls import reverse
 
 from cms.integrations.plan_listings import LocalOfferDirectory
 from cms.models import User
-from cms.redirects.listings import find_listing_url
+from cms.redirects.matching import find_listing_url
 from localoffer.exceptions import ActionError
 from localoffer.imports.actions.plan import is_empty
 from localoffer.imports.actions.run import import_services

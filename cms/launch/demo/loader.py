@@ -13,9 +13,8 @@ from cms.launch.demo import accounts, area, news, notices, office_files, old_web
 from cms.launch.demo.dates import resolve_text
 from cms.launch.demo.governance import (
     annual_plans,
-    consultations,
+    coproduction,
     documents,
-    engagement,
     evidence,
     executive,
     indicators,
@@ -25,8 +24,8 @@ from cms.launch.demo.governance import (
     scrutiny,
 )
 from cms.launch.demo.governance import reports as board_reports
-from cms.launch.demo.localoffer import contacts, feedback, imports, listings, providers, reviews, short_breaks, usage
-from cms.launch.onboarding import completion
+from cms.launch.demo.localoffer import contacts, feedback, imports, listings, providers, reviews, usage
+from cms.launch.onboarding import actions
 from cms.links.actions import index_links
 from cms.models import SiteSettings, User
 from governance.core.ledger import checkpoints
@@ -139,14 +138,14 @@ def _load_governance() -> None:
         accounts.record_auditors_invitation()
         report_acting_clerks()
         evidence.load()
-        engagement.load()
-        consultations.load(real_today)
+        coproduction.load_engagement()
+        coproduction.load(real_today)
         board_reports.load(real_today)
         scrutiny.publish_next_agenda(real_today)
 
 
 def _load_pages() -> None:
-    short_breaks.load(today())
+    listings.load_short_breaks(today())
     feedback.load_last_year(today())
     starter.load_start_here()
     old_website.load_redirects()
@@ -156,7 +155,7 @@ def _load_pages() -> None:
     old_website.load()
     office_files.load_hidden_sheet()
     translations.load()
-    completion.set_finished(finished=True, user=User.objects.get(email="editor@example.org"))
+    actions.set_finished(finished=True, user=User.objects.get(email="editor@example.org"))
     index_links()
 
 

@@ -1,9 +1,12 @@
-"""Create the usual boards, their officers and the approval routes in one step."""
+"""Create the usual boards in one step, and record in the site's history that the list was finished or reopened."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
+
+from wagtail.log_actions import LogActionRegistry, log
+from wagtail.models import ModelLogEntry, Site
 
 from cms.accounts.monitoring import combine_emails
 from cms.accounts.permissions import SET_UP
@@ -15,7 +18,10 @@ from governance.bodies.actions import registers, terms
 from governance.core.ledger import chain
 from governance.exceptions import raise_if_errors
 from governance.models import Body, LegalKind, Terms
+from signpost.caching.lookups import cache_until_changed
 
+FINISHED_ACTION = "signpost.launch_checklist.finish"
+REOPENED_ACTION = "signpost.launch_checklist.reopen"
 CALL_IN_DAYS = 5
 
 
@@ -72,3 +78,19 @@ def _get_voting_terms(board: NewBoard) -> dict[str, Any]:
         "quorum_rule": {"at_least": board.quorum},
         "substitutes": True,
     }
+
+
+def register_log_actions(actions: LogActionRegistry) -> None:
+    actions.register_action(FINISHED_ACTION, "Finish setting up", "Set-up list finished")
+    actions.register_action(REOPENED_ACTION, "Reopen the set-up list", "Set-up list reopened")
+
+
+@cache_until_changed
+def is_finished() -> bool:
+    entries = ModelLogEntry.objects.filter(action__in=[FINISHED_ACTION, REOPENED_ACTION]).order_by("pk")
+    return bool(entries.values_list("action", flat=True).last() == FINISHED_ACTION)
+
+
+def set_finished(*, finished: bool, user: User) -> None:
+    action = FINISHED_ACTION if finished else REOPENED_ACTION
+    log(Site.objects.get(is_default_site=True), action, user=user)

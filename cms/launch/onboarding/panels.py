@@ -6,7 +6,7 @@ from django.urls import reverse
 from wagtail.admin.ui.components import Component
 
 from cms.accounts.permissions import is_new_site
-from cms.launch.onboarding import completion
+from cms.launch.onboarding import actions
 from cms.launch.onboarding.permissions import can_finish_list, is_lead_officer
 from cms.launch.onboarding.steps import get_council_step
 from signpost.home.tasks import Group, TaskRow, TasksPanel
@@ -49,6 +49,6 @@ def replace_emailed_tasks(user: Any, tasks: list[TaskRow]) -> None:
 
 def _is_setting_up(user: Any) -> bool:
     """A lead officer cannot finish the list, so it leaves their home page when the first decision is confirmed."""
-    if completion.is_finished():
+    if actions.is_finished():
         return False
     return can_finish_list(user) or (is_lead_officer(user) and is_new_site())

@@ -13,7 +13,7 @@ from wagtail.log_actions import log
 
 from cms.appointments.views import InvitingView
 from cms.bootstrap.area import configure_area
-from cms.launch.onboarding import completion, permissions
+from cms.launch.onboarding import actions, permissions
 from cms.launch.onboarding.actions import create_boards
 from cms.launch.onboarding.checklist import get_parts
 from cms.launch.onboarding.forms import DETAILS, BoardsForm, CouncilForm
@@ -40,7 +40,7 @@ def launch(request: Any) -> HttpResponse:
     if request.method == "POST":
         if not can_finish:
             raise PermissionDenied
-        completion.set_finished(finished="finish" in request.POST, user=request.user)
+        actions.set_finished(finished="finish" in request.POST, user=request.user)
         return redirect("wagtailadmin_home")
     questions = search_common_questions()
     parts = get_parts(request, questions)
@@ -52,7 +52,7 @@ def launch(request: Any) -> HttpResponse:
         remaining=sum(len(part.steps) - part.done for part in parts),
         questions=questions,
         can_finish=can_finish,
-        is_finished=completion.is_finished(),
+        is_finished=actions.is_finished(),
     )
 
 

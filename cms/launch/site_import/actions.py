@@ -1,6 +1,6 @@
 """The steps that an editor takes. Each raises ValidationError, and leaves slow work to a background task."""
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any
 
 from django.core.exceptions import ValidationError
@@ -8,16 +8,21 @@ from django.core.files import File
 from django.db import transaction
 from django.db.models import F
 from django.utils import timezone
+from wagtail.documents.models import Document
 from wagtail.models import Page
 
 from cms.launch.site_import import selectors, stored_copies, tasks
 from cms.launch.site_import.drafts import placement, removal
 from cms.launch.site_import.extraction.selection import validate_selector
+from cms.launch.site_import.files import get_files_by_host
 from cms.launch.site_import.old_urls import clean_title
 from cms.launch.site_import.review import linked_pages, repeated_text
 from cms.launch.site_import.review.nearest import NearestPages
 from cms.launch.site_import.sources.web import parse_addresses
-from cms.models import OldFile, OldPage, SiteImport
+from cms.models import OldFile, OldPage, SiteImport, StarterRecord
+from cms.starter.actions import publish_or_submit
+from cms.starter.documents import add_attachments
+from cms.starter.permissions import check_unlocked, needs_approval
 from localoffer.models import Term
 
 
@@ -56,7 +61,7 @@ def resume(*, site_import: SiteImport, by: Any) -> None:
 
 def add_linked_pages(*, site_import: SiteImport, urls: list[str], by: Any) -> None:
     """Read more of the pages that the content links to. Choices are kept."""
-    check_can_change(site_import)
+    _check_can_change(site_import)
     linked_pages.validate_additions(site_import, urls)
     site_import.added_urls += urls
     site_import.save(update_fields=["added_urls"])
@@ -65,7 +70,7 @@ def add_linked_pages(*, site_import: SiteImport, urls: list[str], by: Any) -> No
 
 def set_content_area(*, site_import: SiteImport, area: str, remove: str, by: Any) -> None:
     """Read the stored pages again with these CSS selectors. Choices are kept."""
-    check_can_change(site_import)
+    _check_can_change(site_import)
     validate_selector(area)
     validate_selector(remove)
     site_import.area = area.strip()
@@ -77,7 +82,7 @@ def set_content_area(*, site_import: SiteImport, area: str, remove: str, by: Any
 @transaction.atomic
 def set_choices(*, site_import: SiteImport, choices: Mapping[int, tuple[str, Page | None]], by: Any) -> None:
     """Save a choice and a page to redirect or add to, by OldPage ID. `create_drafts` applies them."""
-    check_can_change(site_import)
+    _check_can_change(site_import)
     for old_page in selectors.get_read_pages(site_import):
         if old_page.pk not in choices:
             continue
@@ -114,7 +119,7 @@ def add_to_guide(*, old_page: OldPage, guide: Page, unticked_parts: Collection[s
 @transaction.atomic
 def redirect_undecided(*, site_import: SiteImport) -> None:
     """Make the nearest guide or topic the default for each undecided page. It can still be decided later."""
-    check_can_change(site_import)
+    _check_can_change(site_import)
     nearest = NearestPages()
     for old_page in selectors.get_read_pages(site_import):
         if old_page.needs_decision:
@@ -126,7 +131,7 @@ def redirect_undecided(*, site_import: SiteImport) -> None:
 @transaction.atomic
 def set_topics(*, site_import: SiteImport, topics: Mapping[int, Term | None]) -> None:
     """Save the editor's topics, by OldPage ID. `create_drafts` applies them."""
-    check_can_change(site_import)
+    _check_can_change(site_import)
     for pk, topic in topics.items():
         site_import.pages.filter(pk=pk).update(topic=topic, is_topic_chosen=True)
     site_import.status = SiteImport.Status.REVIEW
@@ -136,7 +141,7 @@ def set_topics(*, site_import: SiteImport, topics: Mapping[int, Term | None]) ->
 
 def answer_repeats(*, site_import: SiteImport, answers: Mapping[str, bool], by: Any) -> None:
     """Save whether to drop each piece of repeated text, by its key. `create_drafts` applies the answers."""
-    check_can_change(site_import)
+    _check_can_change(site_import)
     dropped_before = site_import.dropped_keys
     repeated_text.save_answers(site_import, answers)
     if site_import.dropped_keys != dropped_before:
@@ -169,7 +174,7 @@ def _validate_guide(old_page: OldPage, guide: Page | None, by: Any) -> None:
 
 def create_drafts(*, site_import: SiteImport, by: Any) -> None:
     """Apply the choices. Running it again updates the pages that nobody has edited."""
-    check_can_change(site_import)
+    _check_can_change(site_import)
     placement.validate_parent(site_import.parent, by)
     _start_step(site_import, SiteImport.Status.IMPORTING, by)
 
@@ -185,16 +190,49 @@ def change_parent(*, site_import: SiteImport, parent: Page, page_ids: Collection
     return len(to_move)
 
 
+def allow_host(*, site_import: SiteImport, host: str, by: Any) -> None:
+    """Copy the files on a host that the old pages link to, and update the drafts."""
+    _check_can_change(site_import)
+    if host not in get_files_by_host(site_import):
+        raise ValidationError("This import has no files left to copy from that website.", code="unknown_host")
+    site_import.file_hosts.append(host)
+    site_import.save(update_fields=["file_hosts"])
+    create_drafts(site_import=site_import, by=by)
+
+
+@transaction.atomic
+def attach_documents(*, page: Page, documents: Sequence[Document], by: Any) -> None:
+    """List documents on a page, then publish or submit it.
+
+    It stays a draft if it already had unpublished changes, or if the user may not publish it.
+    """
+    page = Page.objects.select_for_update().get(pk=page.pk).specific
+    if not page.permissions_for_user(by).can_edit():
+        raise ValidationError("You do not have permission to edit this page.", code="permission")
+    check_unlocked(page, by)
+    is_draft = page.has_unpublished_changes or not page.live
+    draft = page.get_latest_revision_as_object()
+    # Starter updates keep attachments, so these do not count as an edit.
+    unedited = StarterRecord.objects.filter(page=page, revision=page.latest_revision_id)
+    add_attachments(draft, documents)
+    revision = draft.save_revision(user=by, log_action=True, clean=False)
+    unedited.exclude(revision=None).update(revision=revision)
+
+    can_send = needs_approval(page) or page.permissions_for_user(by).can_publish()
+    if can_send and not is_draft:
+        publish_or_submit(Page.objects.get(pk=page.pk).specific, by)
+
+
 def accept_files(*, site_import: SiteImport, files: Iterable[OldFile], by: Any) -> None:
     """Import files that were held back for hidden content, and link to them."""
-    check_can_change(site_import)
+    _check_can_change(site_import)
     site_import.files.filter(pk__in=[file.pk for file in files]).update(accepted_sha256=F("sha256"))
     create_drafts(site_import=site_import, by=by)
 
 
 def replace_file(*, old_file: OldFile, document: Any, by: Any) -> None:
     """Link to a document from the library, such as a clean copy, in place of a file that was not imported."""
-    check_can_change(old_file.site_import)
+    _check_can_change(old_file.site_import)
     if old_file.is_image:
         raise ValidationError("Add the image in the page editor.", code="is_image")
     OldFile.objects.filter(pk=old_file.pk).update(document=document, is_new=False, error="", error_code="")
@@ -214,7 +252,7 @@ def discard(*, site_import: SiteImport, by: Any) -> None:
     _start_step(site_import, SiteImport.Status.DISCARDING, by)
 
 
-def check_can_change(site_import: SiteImport) -> None:
+def _check_can_change(site_import: SiteImport) -> None:
     _check_idle(site_import)
     _check_has_copy(site_import)
 

@@ -4,10 +4,9 @@ from django.urls import include, path
 from wagtail import hooks
 
 from cms import site
-from cms.launch.site_import.admin import files, review, views
+from cms.launch.site_import.admin import review, views
 from cms.launch.site_import.admin.base import TITLE
-from cms.launch.site_import.admin.overview import OverviewView
-from cms.launch.site_import.admin.queue import QueueView
+from cms.launch.site_import.admin.queue import OverviewView, QueueView
 from cms.launch.site_import.admin.review import LinkedPagesView
 from cms.launch.site_import.files import get_pages_replacing
 from cms.starter.permissions import can_manage
@@ -26,8 +25,8 @@ _IMPORT_URLS = [
     path("<int:pk>/pages/<int:old_page_pk>/", QueueView.as_view(), name="preview"),
     path("<int:pk>/pages/<int:old_page_pk>/area/", review.AreaView.as_view(), name="area"),
     path("<int:pk>/files/<int:file_pk>/", views.FileView.as_view(), name="file"),
-    path("<int:pk>/files/hosts/", files.HostsView.as_view(), name="hosts"),
-    path("<int:pk>/files/attach/", files.AttachView.as_view(), name="attach"),
+    path("<int:pk>/files/hosts/", views.HostsView.as_view(), name="hosts"),
+    path("<int:pk>/files/attach/", views.AttachView.as_view(), name="attach"),
     path("<int:pk>/repeated-text/", review.RepeatsView.as_view(), name="repeats"),
     path("<int:pk>/parent/", views.ParentView.as_view(), name="parent"),
     path("<int:pk>/publish/", views.PublishView.as_view(), name="publish"),

@@ -5,7 +5,7 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from wagtail.models import Page
 
-from cms.launch.site_import import answers, local_text, redirects, selectors
+from cms.launch.site_import import local_text, redirects, selectors
 from cms.launch.site_import.progress import Progress
 from cms.models import OldPage, SiteImport
 from signpost.pages.indexing import skip_wagtail_indexing
@@ -27,7 +27,7 @@ def publish_pages(site_import: SiteImport, progress: Progress, by: Any) -> None:
             old_page.publish_note = old_page.publish_note or " ".join(error.messages)
             old_page.save(update_fields=["publish_note"])
         progress.advance()
-    answers.answer_remaining(site_import, progress)
+    redirects.answer_remaining(site_import, progress)
 
 
 def _publish(old_page: OldPage, by: Any) -> None:

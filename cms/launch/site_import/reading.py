@@ -21,7 +21,7 @@ from cms.launch.site_import.extraction.repetition import find_repeated
 from cms.launch.site_import.old_urls import clean_title, has_origin, hash_key
 from cms.launch.site_import.progress import CancelledError, Progress
 from cms.launch.site_import.review import linked_pages
-from cms.launch.site_import.review.topics import PageSuggester
+from cms.launch.site_import.review.nearest import PageSuggester
 from cms.launch.site_import.sources.addresses import get_host, get_key, get_key_without_channels, resolve_url
 from cms.launch.site_import.sources.base import Failure, Resource, Source
 from cms.launch.site_import.sources.markup import read_markup

@@ -51,6 +51,6 @@ def _redirect_elsewhere(instance: Page, **kwargs: Any) -> None:
         return
     redirected = OldPage.objects.exclude(redirects={}).values_list("pk", "redirects")
     if old_page_ids := [pk for pk, targets in redirected if instance.pk in targets.values()]:
-        from cms.launch.site_import.answers import answer_lost  # noqa: PLC0415 (slow to import)
+        from cms.launch.site_import.redirects import answer_lost  # noqa: PLC0415 (slow to import)
 
         answer_lost(old_page_ids)

@@ -9,12 +9,12 @@ from django.core.exceptions import ValidationError
 from django.core.management.base import CommandError, CommandParser
 
 from cms.launch.site_import import reading, tasks
-from cms.launch.site_import.answers import count_answers
 from cms.launch.site_import.drafts.placement import describe_pages_elsewhere
 from cms.launch.site_import.extraction.selection import validate_selector
 from cms.launch.site_import.files import get_files_by_host, get_unattached
 from cms.launch.site_import.old_urls import format_url
 from cms.launch.site_import.progress import CancelledError, Progress
+from cms.launch.site_import.redirects import count_answers
 from cms.launch.site_import.review.linked_pages import find_linked_pages
 from cms.launch.site_import.review.repeated_text import describe_dropped
 from cms.launch.site_import.selectors import describe_similar_pages

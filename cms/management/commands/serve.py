@@ -12,9 +12,8 @@ from django.core.management.base import BaseCommand, CommandError, CommandParser
 from django.db import connections
 
 from cms.operations.server import startup
-from cms.operations.server.forked_worker import ForkingSupervisor
 from cms.operations.server.startup import count_cores, warm_up
-from cms.operations.server.supervisor import Supervisor
+from cms.operations.server.supervisor import ForkingSupervisor, Supervisor
 
 if sys.platform == "win32":
     from cms.operations.server.waitress_server import serve

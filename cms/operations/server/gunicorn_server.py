@@ -11,8 +11,7 @@ from gunicorn.app.base import BaseApplication
 from gunicorn.glogging import Logger
 
 from cms.operations.memory import limit_memory
-from cms.operations.server.forked_worker import ForkingSupervisor
-from cms.operations.server.supervisor import Supervisor
+from cms.operations.server.supervisor import ForkingSupervisor, Supervisor
 from signpost.forking import release_signals
 from signpost.internals.gunicorn_master import Master
 
@@ -92,10 +91,10 @@ class _Logger(Logger):
         self.loglevel = logging.INFO
         self.error_log.setLevel(self.loglevel)
         self.error_log.propagate = True
-        self.error_log.addFilter(remove_request_details)
+        self.error_log.addFilter(_remove_request_details)
 
 
-def remove_request_details(record: logging.LogRecord) -> bool:
+def _remove_request_details(record: logging.LogRecord) -> bool:
     for message in ("Invalid request", "Error handling request"):
         if str(record.msg).startswith(message):
             record.msg = message

@@ -3,7 +3,7 @@
 from django.urls import path
 
 from cms import site
-from cms.operations.status import home_tasks, report, views
+from cms.operations.status import report, views
 from signpost import features
 from signpost.admin_menu import has_permission
 
@@ -11,4 +11,4 @@ features.admin_urls.add(path("status/", views.StatusView.as_view(), name="system
 site.settings_menu.add(
     views.TITLE, "system-status", icon="info-circle", order=1500, shown_if=has_permission(report.PERMISSION)
 )
-features.add_tasks(home_tasks.get_tasks)
+features.add_tasks(views.get_tasks)

@@ -1,14 +1,22 @@
-"""The status page."""
+"""The status page, and the administrator's task when a live site has no recent backup."""
 
+from collections.abc import Iterator
 from typing import Any
 
 from django import forms
 from django.conf import settings
-from django.urls import reverse_lazy
+from django.urls import reverse, reverse_lazy
+from django.utils import timezone
 
+from cms.models import JobRun, SiteLaunch, SiteSettings
+from cms.models.operations import has_launched
+from cms.operations import backup
 from cms.operations.status import report
+from cms.operations.status.report import MAX_AGE, PERMISSION
 from signpost.background import mail_errors
 from signpost.background.mail import DirectEmailBackend, describe_missing_server
+from signpost.dates import format_date_time
+from signpost.home.tasks import Group, TaskRow
 from signpost.mail import build_email
 from signpost.screens.action_view import ActionView
 
@@ -70,3 +78,22 @@ class StatusView(ActionView):
     def get_success_message(self) -> str:
         addresses = f"from {settings.DEFAULT_FROM_EMAIL} to {self.result}"
         return f"The mail server accepted a test email {addresses}. Check that it arrives."
+
+
+def get_tasks(user: Any) -> Iterator[TaskRow]:
+    if not user.has_perm(PERMISSION) or not has_launched():
+        return
+    problem = _describe_missing_backup()
+    if problem and not SiteSettings.objects.filter(demonstration=True).exists():
+        context = f"{problem}. Tell whoever runs the server"
+        url = reverse("system-status")
+        yield TaskRow(Group.LATE, "Get the site backed up", context, "View status", url, can_email_context=True)
+
+
+def _describe_missing_backup() -> str:
+    cutoff = timezone.now() - MAX_AGE
+    backed_up_at = JobRun.objects.filter(name=backup.JOB_NAME).values_list("succeeded_at", flat=True).first()
+    if backed_up_at:
+        return f"The last backup was on {format_date_time(backed_up_at)}" if backed_up_at < cutoff else ""
+    is_awaiting_first_night = settings.BACKUP_DIR and SiteLaunch.objects.filter(recorded_at__gt=cutoff).exists()
+    return "" if is_awaiting_first_night else "No backup has been recorded"

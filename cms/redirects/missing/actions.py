@@ -9,9 +9,8 @@ from wagtail.models import Site
 
 from cms.models import MissingPath, NewsIndexPage
 from cms.models.operations import MAX_PATH_LENGTH
-from cms.redirects.listings import find_listing_url
 from cms.redirects.live_paths import is_live
-from cms.redirects.matching import RedirectMap
+from cms.redirects.matching import RedirectMap, find_listing_url
 from localoffer.lib.personal_data import find_personal_data
 from signpost.background.counts import CountBuffer
 from signpost.caching.page_tree import get_page_tree

@@ -15,8 +15,7 @@ from wagtail.models import Page
 from cms.models import StandardPage
 from cms.models.document_versions import get_led_edition_ids
 from cms.translations.versions import actions, permissions
-from cms.translations.versions.presenters import get_edit_url
-from cms.translations.versions.public_text import find_public_text
+from cms.translations.versions.public_text import find_public_text, get_edit_url
 from governance.core.redaction.permissions import can_read_draft, redactor_for
 from governance.documents import approval_status
 from governance.documents.drafting.permissions import get_readable_documents

@@ -8,8 +8,7 @@ from django.urls import reverse
 
 from cms.models import StandardPage
 from cms.translations.versions import permissions
-from cms.translations.versions.presenters import get_edit_url
-from cms.translations.versions.public_text import find_public_text
+from cms.translations.versions.public_text import find_public_text, get_edit_url
 from signpost.caching.lookups import cache_until_changed
 from signpost.home.tasks import Group, TaskRow
 

@@ -1,13 +1,19 @@
-"""Find out whether the public can read an edition, and what an Easy Read or translation must say about it."""
+"""Find out whether the public can read an edition, and label its Easy Reads and translations to match."""
 
 from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
 
+from django.http import HttpRequest
+from django.urls import reverse
 from django.utils import timezone
+from django.utils.http import urlencode
 
+from cms.models import StandardPage
+from cms.translations.selectors import document_versions
+from governance.core.ledger.visibility import public_documents
 from governance.documents.selectors import DocumentOverview, get_document_overview
-from governance.models import Edition
+from governance.models import Document, Edition
 from governance.overview.editions.public.presenters import map_snapshot_urls
 from governance.states import EditionState
 from governance.ui.public.cache import cache_as_public
@@ -87,3 +93,36 @@ def _get_stage(edition: Edition, overview: DocumentOverview) -> Stage:
     if edition in overview.before:
         return Stage.REPLACED if overview.in_force else Stage.ENDED
     return _STAGES_BEFORE_FORCE.get(EditionState(edition.state), Stage.DROPPED)
+
+
+@dataclass(frozen=True, slots=True)
+class VersionLabel:
+    # None while the edition is in doubt, or in the preview of a page whose edition is not public.
+    text: PublicText | None = None
+    newer_url: str = ""
+    # The public document of a page whose edition is in doubt.
+    document: Document | None = None
+
+
+def build_version_label(page: StandardPage, request: HttpRequest | None) -> VersionLabel:
+    if page.edition_id is None:
+        return VersionLabel(document=public_documents().filter(pk=page.version_of_id).first())
+    text = find_public_text(page.edition_id)
+    if text and text.in_force_id and text.stage == Stage.REPLACED:
+        newer_url = _find_same_format(page, text.in_force_id, request)
+        return VersionLabel(text, newer_url or text.document_url)
+    return VersionLabel(text)
+
+
+def _find_same_format(page: StandardPage, edition_id: int, request: HttpRequest | None) -> str:
+    """Return the URL of the edition's page with the same format and language, if it has one."""
+    for version in document_versions(edition_id, request):
+        if (version.page.is_easy_read, version.page.locale_id) == (page.is_easy_read, page.locale_id):
+            return version.url
+    return ""
+
+
+def get_edit_url(page_id: int, edition_id: int) -> str:
+    """Return to the edition's list afterwards, because a lead officer's page explorer does not show these pages."""
+    back = urlencode({"next": reverse("add-document-version", args=[edition_id])})
+    return f"{reverse('wagtailadmin_pages:edit', args=[page_id])}?{back}"

@@ -1,7 +1,7 @@
 from django.utils import timezone
 
 from cms.models import JobRun
-from cms.repairs.job_names import rename_jobs
+from cms.repairs.names import rename_jobs
 
 
 def test_a_renamed_job_keeps_its_due_time_and_last_result(db):

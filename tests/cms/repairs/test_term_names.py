@@ -1,6 +1,6 @@
 import pytest
 
-from cms.repairs.term_names import rename_default_terms
+from cms.repairs.names import rename_default_terms
 from localoffer.imports.term_mapping import Terms
 from localoffer.models import Term
 

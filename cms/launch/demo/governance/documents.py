@@ -12,7 +12,7 @@ from typing import Any
 from django.utils import timezone
 
 from cms.launch.demo.dates import as_of, weekday
-from cms.launch.demo.governance import annual_plans, draft_strategy, engagement, indicators, texts
+from cms.launch.demo.governance import annual_plans, coproduction, draft_strategy, indicators, texts
 from cms.launch.demo.governance.boards import COUNCIL, add_joiner_and_leaver, create_bodies, create_people
 from cms.launch.demo.governance.steps import (
     COMMAND,
@@ -249,7 +249,7 @@ def _load_interim_strategy(document: Document, today: date) -> None:
             period_ends=ends_on,
             predecessor=document.editions.get(slug="2019-to-2022"),
         )
-        engagement.log_interim_feedback(edition, get_person("lead"), first - timedelta(weeks=6))
+        coproduction.log_interim_feedback(edition, get_person("lead"), first - timedelta(weeks=6))
     reason = (
         "It keeps the priorities that families helped to choose. Every group will be asked about the next strategy."
     )
@@ -325,10 +325,10 @@ def _load_draft_strategy(bodies: dict[str, Body], documents: dict[str, Document]
             by=clerk,
         )
         draft_strategy.hold_workshop(edition, lead)
-        engagement.log_engagements(edition, lead, timezone.localdate())
+        coproduction.log_engagements(edition, lead, timezone.localdate())
         _add_papers(edition, lead)
         submission = submit.submit_edition(
-            edition=edition, route=route, by=lead, engagement_reason=engagement.GAP_REASON
+            edition=edition, route=route, by=lead, engagement_reason=coproduction.GAP_REASON
         )
     item = _schedule_submission(submission, today - timedelta(weeks=6), edition.title, late_reason=LATE_PAPERS)
     _decide(

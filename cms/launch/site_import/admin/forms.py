@@ -11,8 +11,7 @@ from wagtail.models import Page
 from wagtail.permissions import policy_registry
 
 from cms.launch.site_import.drafts.placement import find_top_pages
-from cms.launch.site_import.extraction.selection import validate_selector
-from cms.launch.site_import.extraction.suggestions import Area
+from cms.launch.site_import.extraction.selection import Area, validate_selector
 from cms.launch.site_import.sources.web import parse_addresses
 from cms.models import HomePage, SiteImport, StandardPage
 from signpost.inputs import limits

@@ -8,7 +8,7 @@ from typing import Any
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString, mark_safe
 
-from cms.launch.site_import import answers, redirects, selectors
+from cms.launch.site_import import redirects, selectors
 from cms.launch.site_import.conversion.parts import convert
 from cms.launch.site_import.drafts.placement import describe_pages_elsewhere
 from cms.launch.site_import.files import get_files_by_host, get_unattached
@@ -54,8 +54,8 @@ def build_result(site_import: SiteImport, *, only_noted: bool = False) -> dict[s
         "documents": files.exclude(document=None).select_related("document"),
         "failures": selectors.get_failures(site_import),
         "failed_files": files.exclude(error=""),
-        "can_publish": bool(publishable) or bool(answers.get_unanswered(site_import)),
-        "answers": answers.count_answers(site_import) if site_import.pages.exclude(redirects={}).exists() else [],
+        "can_publish": bool(publishable) or bool(redirects.get_unanswered(site_import)),
+        "answers": redirects.count_answers(site_import) if site_import.pages.exclude(redirects={}).exists() else [],
         "undecided_count": site_import.pages.filter(needs_decision=True).count(),
         **count_file_questions(site_import),
     }

@@ -15,7 +15,7 @@ from cms.launch.site_import.admin import presenters
 from cms.launch.site_import.admin.base import ImportScreen
 from cms.launch.site_import.admin.forms import AreaForm
 from cms.launch.site_import.extraction.repeats import Repeat
-from cms.launch.site_import.extraction.suggestions import suggest_areas
+from cms.launch.site_import.extraction.selection import suggest_areas
 from cms.launch.site_import.review import repeated_text
 from cms.launch.site_import.review.linked_pages import LinkedPage, find_linked_pages
 from cms.models import OldPage, SiteImport

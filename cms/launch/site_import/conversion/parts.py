@@ -11,7 +11,7 @@ from bs4 import BeautifulSoup, NavigableString, Tag
 
 from cms.launch.site_import.conversion import images, links, outline, sections
 from cms.launch.site_import.conversion.elements import get_attribute, get_class_words, get_text
-from cms.launch.site_import.conversion.inline import MARKS, Style
+from cms.launch.site_import.conversion.outline import MARKS, Style
 from cms.launch.site_import.conversion.reader import BLOCK_TAGS, Reader
 from cms.word.parts import Part, split_into_parts
 from signpost.word import notices as word_notices

@@ -11,8 +11,7 @@ from django.utils.html import format_html
 
 from cms.launch.site_import.conversion import outline
 from cms.launch.site_import.conversion.elements import HEADINGS, get_attribute, get_class_words, get_text
-from cms.launch.site_import.conversion.inline import Paragraph, Style
-from cms.launch.site_import.conversion.outline import Item, remove_bold, simplify_for_cell
+from cms.launch.site_import.conversion.outline import Item, Paragraph, Style, remove_bold, simplify_for_cell
 from signpost.inputs import limits
 from signpost.tables.html_grid import get_span, list_rows
 from signpost.word.notices import Notices

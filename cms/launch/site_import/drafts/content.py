@@ -17,7 +17,7 @@ from cms.launch.site_import.conversion.blocks import retarget_anchors
 from cms.launch.site_import.conversion.parts import convert
 from cms.launch.site_import.local_text import get_block_id, list_parts
 from cms.launch.site_import.reading import read_content
-from cms.launch.site_import.review.topics import is_advice
+from cms.launch.site_import.review.nearest import is_advice
 from cms.models import OldPage
 from cms.starter.local_section import add_blocks
 from cms.word.parts import Part

@@ -14,7 +14,7 @@ from django.utils import timezone
 
 from cms.launch.site_import.sources import addresses, markup
 from cms.launch.site_import.sources.base import Failure, Resource, report_too_large
-from cms.launch.site_import.sources.sitemaps import Sitemap
+from cms.launch.site_import.sources.markup import Sitemap
 from localoffer.lib import safe_http
 from localoffer.lib.safe_http.retry_after import parse_retry_after
 from localoffer.lib.safe_http.robots import PoliteClient, RobotsDisallowedError, RobotsUnavailableError

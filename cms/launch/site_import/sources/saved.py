@@ -21,9 +21,8 @@ from zipfile import BadZipFile, ZipFile, ZipInfo
 
 from cms.launch.site_import.sources import addresses, base, markup
 from cms.launch.site_import.sources.base import Failure, Resource, Source
-from cms.launch.site_import.sources.markup import Markup, check_page_size
+from cms.launch.site_import.sources.markup import Markup, check_page_size, read_sitemap
 from cms.launch.site_import.sources.non_pages import is_data, is_print_url
-from cms.launch.site_import.sources.sitemaps import read_sitemap
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.text import decode_html

@@ -16,8 +16,8 @@ from cms.launch.site_import.sources.base import Failure, Resource, Source, repor
 from cms.launch.site_import.sources.crawler import Crawler, find_section, is_page, report_home_redirect
 from cms.launch.site_import.sources.downloader import Downloader, Wait
 from cms.launch.site_import.sources.file_links import download_file
+from cms.launch.site_import.sources.markup import Sitemap, read_sitemap
 from cms.launch.site_import.sources.non_pages import is_data
-from cms.launch.site_import.sources.sitemaps import Sitemap, read_sitemap
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
 

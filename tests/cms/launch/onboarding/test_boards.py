@@ -10,7 +10,7 @@ from django.core.management import call_command
 from django.urls import reverse
 from django.utils.html import escape
 
-from cms.launch.onboarding import completion
+from cms.launch.onboarding import actions
 from cms.launch.onboarding.forms import OTHER_BODIES
 from cms.models import User
 from governance.approvals.prior_approvals.actions import accept_document, add_document
@@ -173,7 +173,7 @@ def test_only_a_step_that_the_reader_cannot_do_asks_someone_else(admin, board):
     assert steps_to_ask_for(admin) == {"monitoring_officer": "admin@example.org"}
     assert "Ask the lead officer" not in admin.get(reverse("onboarding:launch")).text
     admin.post(reverse("onboarding:launch"), {"finish": ""})
-    assert not completion.is_finished()
+    assert not actions.is_finished()
 
 
 def test_the_list_links_only_to_what_the_superuser_can_still_do(admin):

@@ -6,7 +6,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import get_resolver, reverse
 
 from cms.launch.demo import old_website
-from cms.launch.site_import.admin import overview
+from cms.launch.site_import.admin import queue
 from cms.launch.site_import.admin.forms import AreaForm, StartForm
 from cms.launch.site_import.sources.addresses import UNKNOWN_ORIGIN
 from cms.launch.templatetags.site_import_tags import format_link
@@ -70,7 +70,7 @@ def test_start_needs_an_address_or_a_zip_or_both(home):
 
 
 def test_a_long_list_is_shown_in_parts(client, site_import, monkeypatch):
-    monkeypatch.setattr(overview, "ROWS_PER_SCREEN", 2)
+    monkeypatch.setattr(queue, "ROWS_PER_SCREEN", 2)
 
     rows = client.get(url_of("tree", site_import), {"p": 2}).context["rows"]
 

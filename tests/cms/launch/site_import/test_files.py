@@ -13,7 +13,8 @@ from wagtail.documents.models import Document
 from wagtail.models import GroupPagePermission, Page
 
 from cms.launch.site_import import actions, selectors
-from cms.launch.site_import.files import allow_host, attach_documents, get_files_by_host, get_unattached
+from cms.launch.site_import.actions import allow_host, attach_documents
+from cms.launch.site_import.files import get_files_by_host, get_unattached
 from cms.launch.site_import.sources.addresses import get_host
 from cms.launch.starter_pages.actions import add_drafts, publish_untouched
 from cms.models import HomePage, User

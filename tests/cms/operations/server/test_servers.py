@@ -15,7 +15,7 @@ from django.conf import settings
 
 SCRIPT = """
 import importlib, logging, os, pathlib, socket, sys, time
-from cms.operations.server import forked_worker, supervisor
+from cms.operations.server import supervisor
 from cms.operations.server.proxy import ProxyHeaders
 
 def application(environ, start_response):
@@ -38,7 +38,7 @@ listener = socket.create_server(("127.0.0.1", 0))
 print(listener.getsockname()[1], flush=True)
 importlib.import_module(f"cms.operations.server.{name}_server").serve(
     ProxyHeaders(application, ["127.0.0.1"]), listener, workers=2, threads=2,
-    supervisor=forked_worker.ForkingSupervisor(work) if is_forked else supervisor.Supervisor(["sleep", "120"]),
+    supervisor=supervisor.ForkingSupervisor(work) if is_forked else supervisor.Supervisor(["sleep", "120"]),
 )
 """
 EITHER_SERVER = pytest.mark.parametrize("server", ["gunicorn", "waitress"], indirect=True)

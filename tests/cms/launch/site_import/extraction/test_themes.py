@@ -7,7 +7,7 @@ import pytest
 
 from cms.launch.site_import.extraction.content import extract_content
 from cms.launch.site_import.extraction.repetition import find_repeated
-from cms.launch.site_import.extraction.suggestions import suggest_areas
+from cms.launch.site_import.extraction.selection import suggest_areas
 from signpost.inputs.text import decode_html
 
 DATA = Path(__file__).parents[1] / "data"

@@ -24,7 +24,7 @@ ALL_READ = {"/": "read", "/a": "read", "/b": "read"}
 @pytest.fixture(autouse=True)
 def slowdowns(monkeypatch):
     seconds = []
-    monkeypatch.setattr(downloader, "time", SimpleNamespace(sleep=seconds.append))
+    monkeypatch.setattr(downloader, "time", SimpleNamespace(sleep=seconds.append, monotonic=time.monotonic))
     return seconds
 
 

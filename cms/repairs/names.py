@@ -1,8 +1,15 @@
-"""Give default terms their current names."""
+"""Give default terms and scheduled jobs their current names."""
 
+from cms.models import JobRun
 from localoffer.bootstrap import read_csv
 from localoffer.models import Term
 from localoffer.models.taxonomy import FORMER_NAMES
+
+_NEW_NAMES = {
+    "chase_safeguarding": "send_safeguarding_reminders",
+    "look_after_listings": "maintain_listings",
+    "share_changes": "send_webhooks",
+}
 
 
 def rename_default_terms() -> None:
@@ -20,3 +27,10 @@ def _rename(term: Term, name: str) -> None:
     term.aliases = list(dict.fromkeys([*term.aliases, term.name]))
     term.name = name
     term.save()
+
+
+def rename_jobs() -> None:
+    """Keep the due times and last results that release 2 stored under other names."""
+    for old, new in _NEW_NAMES.items():
+        if not JobRun.objects.filter(name=new).exists():
+            JobRun.objects.filter(name=old).update(name=new)
