@@ -70,19 +70,19 @@ def _read_local_text(body: list[Block]) -> str:
 def save_answers(changes: Iterable[tuple[LocalDetail, str]], *, by: Any) -> set[int]:
     """Save one revision of each page that asks a changed question, and return the IDs of those pages."""
     starters: dict[int, StarterPage] = {}
-    answers: dict[int, dict[str, str]] = defaultdict(dict)
+    by_page: dict[int, dict[str, str]] = defaultdict(dict)
     for detail, html in changes:
         for place in detail.places:
             page_id = place.starter.page.pk
             starters[page_id] = place.starter
-            answers[page_id][detail.question] = html
+            by_page[page_id][detail.question] = html
     with outbox.defer_indexing():
         for page_id, starter in starters.items():
             with batch_transaction():
-                save_local_change(starter.page, partial(_set_answers, answers[page_id]), by=by)
+                save_local_change(starter.page, partial(_set_answers, by_page[page_id]), by=by)
     return set(starters)
 
 
-def _set_answers(answers: dict[str, str], body: list[Block]) -> None:
-    for question, html in answers.items():
+def _set_answers(html_by_question: dict[str, str], body: list[Block]) -> None:
+    for question, html in html_by_question.items():
         set_answer(body, question, html)
