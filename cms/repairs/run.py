@@ -28,6 +28,7 @@ _REPAIRS: tuple[Callable[[], object], ...] = (
     prices.move_stated_prices,
     session_prices.store_prices_once,
     night_hours.queue_misread_hours,
+    time_labels.reword_hours,
     facilities.withdraw_guessed_facilities,
     flag_date_conflicts,
     crisis_contacts.add_themed_contacts,

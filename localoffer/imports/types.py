@@ -122,14 +122,14 @@ class Listing:
 
 
 def _as_published(parts: dict[str, list[Values]]) -> dict[str, list[Values]]:
-    """Write each session's details into its text, so that digests from releases 1 to 4 still match."""
+    """Write each session's details into its text, which is the form that stored digests were made from."""
     if "schedules" not in parts:
         return parts
     return parts | {"schedules": [embed_details(_drop_unstated(schedule)) for schedule in parts["schedules"]]}
 
 
 def _drop_unstated(schedule: Values) -> Values:
-    """Leave out what earlier releases did not have, so that an unchanged source keeps its digest."""
+    """Leave out unused limits and a sure session's `time_check`, because stored digests were made without them."""
     unstated = {name for name in LIMIT_FIELDS if not schedule.get(name)}
     if not schedule.get("is_unsure"):
         unstated.add("time_check")

@@ -32,7 +32,7 @@ _HEADING = re.compile(r"(#{2,6})([^# \t].*)")
 _UNPARSED = re.compile(r"(?<![\w*])\*{1,3}(?![\s*])|(?<!\*)\*\*[^\s*]|\]\(|^#{1,6} ?\w", re.MULTILINE)
 # Python-Markdown is slow on a long run of unclosed markup.
 MAX_REPARSE_LENGTH = 2_000
-# Release 1's version of Python-Markdown allowed a space before the closing asterisks. The current one does not.
+# Unlike Python-Markdown's own patterns, these allow a space before the closing asterisks.
 EMPHASIS = (
     DoubleTagInlineProcessor(r"(?<![\w*])(\*{3})(?!\s)([^*]+)\1(?!\*)", "strong,em"),
     SimpleTagInlineProcessor(r"(?<!\*)(\*{2})(?![\s*])((?:[^*]|\*[^*]+\*)+?)\1(?!\*)", "strong"),
@@ -41,7 +41,7 @@ EMPHASIS = (
 
 
 def _accept_common_mistakes(parser: MarkdownIt) -> None:
-    """Accept what release 1's parser did: `##Heading`, `**Note: **text`, spaces in URLs and Markdown after HTML."""
+    """Accept `##Heading`, `**Note: **text`, spaces in URLs and Markdown after HTML."""
     parser.block.ruler.after("heading", "unspaced_heading", _read_heading, {"alt": ["paragraph", "blockquote"]})
     # Until "text_join", an escaped character is a token of its own, so it is not taken for markup.
     parser.core.ruler.before("text_join", "reparse", _reparse)

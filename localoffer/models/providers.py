@@ -181,7 +181,7 @@ class Claim(models.Model):
     # The rest of a new listing, with the same keys and values as a change request.
     details = models.JSONField(default=dict, blank=True)
     received_on = models.DateField("received")
-    # The date that the receipt promised. Claims from before release 4 had no receipt.
+    # The date that the receipt promised. It is empty if no receipt was sent.
     due_on = models.DateField("answer due", null=True, editable=False)
     state = models.CharField("status", max_length=10, choices=ClaimState, default=ClaimState.WAITING)
     reason = models.TextField("why", blank=True)
@@ -324,7 +324,7 @@ class PatchRow(models.Model):
     """One field of a change request: the original value, the proposed value and the decision."""
 
     patch = models.ForeignKey(Patch, on_delete=models.CASCADE, related_name="rows")
-    # A key from `editable_fields.registry`, such as `name`, `schedule-12` or `access-<place>-hoist`.
+    # A key from `editable_fields`, such as `name`, `schedule-12` or `access-<place>-hoist`.
     key = models.CharField(max_length=150)
     label = models.CharField(max_length=300)
     based_on = models.JSONField(null=True)

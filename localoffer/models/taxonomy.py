@@ -10,7 +10,7 @@ from django.utils.text import slugify
 from localoffer.models.base import History, Tracked
 from localoffer.models.fields import Lines
 
-# Earlier releases' names for default terms that have since been renamed, by vocabulary and code.
+# The former names of renamed default terms, by vocabulary and code. Other sites' feeds and exports may still use them.
 FORMER_NAMES = {
     ("access", "step_free"): "Step-free way in",
     ("access", "bus_near"): "Bus stop near",

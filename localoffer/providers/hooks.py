@@ -23,7 +23,7 @@ features.add_tasks(SharedTasks(queue.find_tasks, shown_if=has_permission("localo
 site.public_urls.add(
     path("confirm-listings/<str:token>/", review_views.still_right, name="confirm-listings"),
     path("confirm-listings/<str:token>/send/", review_views.send_answer, name="send-answer"),
-    # Review emails from releases 1 and 2 have this link.
+    # Some review emails that were already sent have this link.
     path("still-right/<str:token>/", RedirectView.as_view(pattern_name="localoffer:confirm-listings", permanent=True)),
     path("providers/", views.landing_page, name="providers"),
     path("providers/sign-in/", views.request_link, name="provider-sign-in"),

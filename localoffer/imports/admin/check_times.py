@@ -91,13 +91,13 @@ class Question:
         return list(dict.fromkeys(missing))
 
     @property
-    def is_from_earlier_release(self) -> bool:
-        """Those imports stored no reason or guess, and not always the source's own words."""
+    def is_unexplained(self) -> bool:
+        """Whether it was stored with no reason or guess. Its words may then not be the source's own."""
         return not self.stored["reason"]
 
     @property
     def reason(self) -> str:
-        if self.is_from_earlier_release:
+        if self.is_unexplained:
             return ". ".join(("An earlier import gave it no dates", *self._reading.doubts)) + "."
         return str(self.stored["reason"])
 
@@ -107,7 +107,7 @@ class Question:
         if self.is_extra:
             return str(self.stored["words"])
         session = self.build_undated()
-        if self.is_from_earlier_release:
+        if self.is_unexplained:
             return format_schedules([session])
         return session.description.replace(f"{CHECK_DATES}.", "")
 
@@ -151,7 +151,7 @@ class Question:
         if self.sessions[0].has_set_times:
             return [copy(session) for session in self.sessions]
         guesses = self.stored["guesses"]
-        if self.is_from_earlier_release:
+        if self.is_unexplained:
             guesses = map_sessions(self._reading.sessions, self.listing.pk)
         if self.listing.is_place_to_go and get_quotes(self.stored):
             # What else a place says about the holidays is usually about its events, and not about when it is open.
@@ -273,7 +273,7 @@ class CheckTimesViewSet(ViewSet):
 def _save_answer(*, question: Question, sessions: list[Schedule], by: AbstractBaseUser) -> None:
     """Replace the question's sessions, reusing their rows."""
     reason = TIMES_CHECKED
-    if question.is_from_earlier_release:
+    if question.is_unexplained:
         # An import cannot tell whether the words have changed, so the answer needs the protection of an ordinary edit.
         reason = "Times entered"
     for position, (stored, session) in enumerate(zip_longest(question.sessions, sessions)):

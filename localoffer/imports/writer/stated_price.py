@@ -73,7 +73,7 @@ class StatedPrice:
         old = "\n".join(filter(None, (*lines, self._get_source_note())))
         guard = ""
         if not self.prices and not self.service._state.adding:
-            # Up to release 5, a person removed an imported price by emptying this field.
+            # The history may show that a person removed the imported price by emptying this field.
             guard = self.changes.get_guard(self.service, _TEXT)
         is_accepted = self.changes.should_apply_children(
             CostOption, self.service, _TEXT, "Price", format_value(old), format_value(text), guard=guard

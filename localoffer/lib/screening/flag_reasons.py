@@ -4,7 +4,7 @@ from django.db import models
 
 
 class FlagReason(models.TextChoices):
-    """The reason that staff must read a message. Rows from before release 4 have none, and count as urgent."""
+    """The reason that staff must read a message. A flagged row with no reason counts as urgent."""
 
     EMERGENCY = "emergency", "The message says or strongly suggests that someone is in danger."
     REFERRED = "referred", "A member of staff referred the message to safeguarding."

@@ -238,7 +238,7 @@ def _get_unshared_location_ids(service: Service, places: Iterable[ServiceAtLocat
 
 
 def _list_stated_price(service: Service, prices: list[CostOption]) -> None:
-    """Move a price from `fees`, where versions from releases 1 to 5 have it, into the list of prices."""
+    """Move a version's price into the list of prices, if the history has it only as text in `fees`."""
     if not prices and is_price(service.fees):
         prices.append(CostOption(service_id=service.pk, **read_price(service.fees)))
         service.fees = ""

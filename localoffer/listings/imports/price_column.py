@@ -100,7 +100,7 @@ def _get_label(price: CostOption) -> str:
 
 
 def _can_replace(text: str, service: Service) -> bool:
-    """Only an amount replaces a price entered on the form. Release 5's downloads did not show such a price."""
+    """Only an amount replaces a price entered on the form. A saved download may not show such a price."""
     if _has_list(service):
         return False
     amount, _ = split_price(text)

@@ -68,7 +68,7 @@ def get_quotes(question: dict[str, Any]) -> list[str]:
 def serialize_session(values: dict[str, Any]) -> dict[str, Any]:
     stated = {name: value for name, value in values.items() if value not in (None, "", []) and name not in NO_CHECK}
     if not stated.get("skips_bank_holidays"):
-        stated.pop("skips_bank_holidays", None)  # so that a question from an earlier release still compares equal
+        stated.pop("skips_bank_holidays", None)  # so that a stored question without the key compares equal
     serialized: dict[str, Any] = json.loads(json.dumps(stated, default=str))
     return serialized
 

@@ -177,16 +177,6 @@ class SchedulesField(RelatedField):
     def get_label(self, key: str, value: Value) -> str:
         return f"Time: {self.format(value)}" if value else "A new time"
 
-    def strip_value(self, label: str, key: str, value: Value) -> str:
-        if value and self.get_label(key, value) not in label:
-            # Releases 1 to 3 stored labels with 24-hour times, and 4 and 5 never said “all day” or “the next morning”.
-            hours = _parse_hours(value)
-            for format_one in (_serialize_time, format_time):
-                stored_hours = " to ".join(str(format_one(at)) for at in hours if at)
-                if stored_hours in label:
-                    label = label.replace(stored_hours, format_hours(*hours), 1)
-                    break
-        return super().strip_value(label, key, value)
 
 
 TIMES = SchedulesField("schedule", "times", "Days and times", at_once=True)

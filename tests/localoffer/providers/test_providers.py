@@ -1740,9 +1740,3 @@ def test_editor_can_preview_and_restore_a_version(editor: Client, swimming: Serv
     assert swimming.description.startswith("Swimming for disabled children.")
 
 
-@pytest.mark.parametrize("hours", ["4pm to 5:30pm", "16:00 to 17:30"])
-def test_a_heading_omits_the_time_however_its_label_was_stored(hours):
-    value = {"byday": ["MO"], "opens": "16:00", "closes": "17:30", "season": "all_year"}
-    row = PatchRow(key="schedule-1", label=f"Time: Monday, {hours}, at Quill Pool", proposed=value)
-
-    assert editable_fields.get_row_heading(row) == "Time, at Quill Pool"
