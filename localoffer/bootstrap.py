@@ -136,14 +136,14 @@ def _set_up_browse_pages(offer: Page) -> None:
         introduction = "Choose a topic to find out where to start and who can help."
         _get_or_create_child(offer, TopicIndexPage(title="Topics", slug="topics", introduction=introduction))
     if not YoungPeoplePage.objects.exists():
-        _get_or_create_child(offer, _build_young_people_page())
+        _get_or_create_child(offer, YoungPeoplePage(**_read_yaml("young_people.yaml")["landing"]))
     if not YoungPeopleTopicPage.objects.exists() and (young_people := YoungPeoplePage.objects.first()):
         for page in _build_young_people_topics():
             page.live = young_people.live  # a section that the council unpublished stays hidden
             _get_or_create_child(young_people, page)
     if not AgePage.objects.exists():
-        for age_page in _build_age_pages():
-            _get_or_create_child(offer, age_page)
+        for fields in _read_yaml("ages.yaml"):
+            _get_or_create_child(offer, AgePage(**fields))
     if not GlossaryPage.objects.exists():
         glossary = GlossaryPage(
             title="A to Z of SEND terms",
@@ -153,14 +153,6 @@ def _set_up_browse_pages(offer: Page) -> None:
             entries=[GlossaryEntry(**row) for row in read_csv("glossary.csv")],
         )
         _get_or_create_child(offer, glossary)
-
-
-def _build_age_pages() -> list[AgePage]:
-    return [AgePage(**fields) for fields in _read_yaml("ages.yaml")]
-
-
-def _build_young_people_page() -> YoungPeoplePage:
-    return YoungPeoplePage(**_read_yaml("young_people.yaml")["landing"])
 
 
 def _build_young_people_topics() -> Iterator[YoungPeopleTopicPage]:

@@ -11,6 +11,8 @@ from localoffer.schedules.holiday_schemes import match_holiday_schemes
 from search.documents import LEISURE_TOPIC
 from signpost.caching.lookups import cache_until_changed
 
+ACTIVITY_KINDS = (Kind.ACTIVITY, Kind.EVENT)
+LISTED_KINDS = (*ACTIVITY_KINDS, Kind.SUPPORT_GROUP)
 _CHECK_EVERY = timedelta(weeks=13)
 # Families expect a wait for these, so they are listed even when nobody has given one.
 _CLINICAL_TOPICS = ("diagnosis-and-after", "health-and-therapies", "mental-health-and-behaviour")
@@ -18,8 +20,6 @@ _CLINICAL_NAME = r"assessment|diagnos|therap|neurodevelopment|paediatric|camhs|c
 # "A course after a diagnosis" is not where to get one.
 AFTER_SUBJECT = re.compile(r"\s(?:after|while)\s.*", re.IGNORECASE)
 _CLUB_NAME = r"(^| )clubs?( |$)"
-ACTIVITY_KINDS = (Kind.ACTIVITY, Kind.EVENT)
-LISTED_KINDS = (*ACTIVITY_KINDS, Kind.SUPPORT_GROUP)
 
 
 def get_open_listings() -> ServiceQuerySet:

@@ -8,15 +8,14 @@ from localoffer.listing_fields import FIELDS, ListingField
 from localoffer.models import Answer, CheckedBy, Kind, Payer, Season, Term
 from localoffer.oruk.parameters import MAX_PER_PAGE, PER_PAGE
 
-Schema = dict[str, Any]
-DAY: Schema = {"type": "string", "format": "date"}
 Values = dict[str, Any]
 VERSION = "HSDS-UK-3.0"
 PROFILE = "https://docs.openreferraluk.org/en/v3.0/"
-SCHEMAS = "https://raw.githubusercontent.com/openreferral/uk-profile/main/schema/compiled/"
+SCHEMAS = "https://raw.githubusercontent.com/openreferral/uk-profile/main/schema/"
 LICENCE = "https://www.nationalarchives.gov.uk/doc/open-government-licence/version/3/"
 
 TEXT, NUMBER, INTEGER, BOOLEAN = ({"type": kind} for kind in ("string", "number", "integer", "boolean"))
+DAY: Values = {"type": "string", "format": "date"}
 UUID = {"type": "string", "format": "uuid"}
 PARAMETERS: dict[str, tuple[Values, str]] = {
     "search": (TEXT, "Every word must appear in the name, alternative name, description or organisation name."),
@@ -80,9 +79,9 @@ class Resource:
 
 
 RESOURCES = (
-    Resource("services", (*LISTING, "minimal"), "service.json"),
-    Resource("service_at_locations", LISTING, "service_at_location.json"),
-    Resource("organizations", (*PAGING, "full", "full_service", "modified_after"), "organization.json"),
+    Resource("services", (*LISTING, "minimal"), "compiled/service.json"),
+    Resource("service_at_locations", LISTING, "compiled/service_at_location.json"),
+    Resource("organizations", (*PAGING, "full", "full_service", "modified_after"), "compiled/organization.json"),
     Resource("taxonomies", PAGING, "taxonomy.json"),
     Resource("taxonomy_terms", (*PAGING, "taxonomy_id", "parent_id", "top_only"), "taxonomy_term.json"),
 )
@@ -102,7 +101,7 @@ def build_root_document(openapi_url: str, send_schema_url: str) -> Values:
 def build_openapi_document(server: str) -> Values:
     paths: Values = {"/": {"get": _operation("API metadata", [], {"type": "object"})}}
     for kind in RESOURCES:
-        one = {"$ref": SCHEMAS + kind.schema if kind.schema.startswith(("serv", "org")) else _plain(kind.schema)}
+        one = {"$ref": SCHEMAS + kind.schema}
         parameters = [{"$ref": f"#/components/parameters/{name}"} for name in kind.parameters]
         page = {
             "allOf": [
@@ -143,10 +142,6 @@ def build_openapi_document(server: str) -> Values:
     }
 
 
-def _plain(schema: str) -> str:
-    return SCHEMAS.removesuffix("compiled/") + schema
-
-
 def _operation(
     summary: str, parameters: list[Values], schema: Values, *, bad: bool = False, missing: bool = False
 ) -> Values:
@@ -159,7 +154,7 @@ def _operation(
     return {"summary": summary, "parameters": parameters, "responses": responses}
 
 
-def send_schema(address: str) -> Schema:
+def send_schema(address: str) -> Values:
     """Return a schema for a service that constrains only its `send` objects. `address` is the schema's URL."""
     parts = {
         "schedules": _list_of({"send": _ref("schedule")}),
@@ -184,8 +179,8 @@ def send_schema(address: str) -> Schema:
             "schedule": _object(
                 {
                     "season": _one_of(Season),
-                    "except": _list(DAY),
-                    "months": _list({"type": "integer", "minimum": 1, "maximum": 12}),
+                    "except": array_of(DAY),
+                    "months": array_of({"type": "integer", "minimum": 1, "maximum": 12}),
                     "skips_bank_holidays": BOOLEAN,
                 }
             ),
@@ -201,8 +196,8 @@ def send_schema(address: str) -> Schema:
     }
 
 
-def _service_schema() -> Schema:
-    properties: Schema = {}
+def _service_schema() -> Values:
+    properties: Values = {}
     for field in FIELDS:
         match field.api_path:
             case ["send", key]:
@@ -210,45 +205,45 @@ def _service_schema() -> Schema:
             case ["send", group, key]:
                 properties.setdefault(group, _object({}))["properties"][key] = _field_schema(field)
     properties["kind"]["default"] = Kind.SERVICE.value
-    properties["answers"] = _list(_object({"question": TEXT, "answer": TEXT}, required=("question", "answer")))
+    properties["answers"] = array_of(_object({"question": TEXT, "answer": TEXT}, required=("question", "answer")))
     properties["checked"] = _object({"on": DAY, "by": _one_of(CheckedBy), "role": TEXT})
     properties["checked"]["description"] = "The latest confirmation by a person. Editing does not set it."
     return _object(properties)
 
 
-def _field_schema(field: ListingField) -> Schema:
+def _field_schema(field: ListingField) -> Values:
     by_type = {
         "boolean": BOOLEAN,
         "integer": {"type": "integer", "minimum": 0},
         "age": {"type": "number", "minimum": 0},
         "date": DAY,
         "choice": _one_of(field.choices),
-        "choices": _list(_one_of(field.choices)),
-        "lines": _list(TEXT),
+        "choices": array_of(_one_of(field.choices)),
+        "lines": array_of(TEXT),
     }
     return by_type.get(field.type, TEXT) | ({"description": field.api_help} if field.api_help else {})
 
 
-def _one_of(codes: Iterable[object]) -> Schema:
+def _one_of(codes: Iterable[object]) -> Values:
     return TEXT | {"enum": [str(code) for code in codes]}
 
 
-def _term_of(vocabulary: str) -> Schema:
+def _term_of(vocabulary: str) -> Values:
     return TEXT | {"enum": list(Term.objects.of(vocabulary).values_list("code", flat=True))}
 
 
-def _list(items: Schema) -> Schema:
+def array_of(items: Values) -> Values:
     return {"type": "array", "items": items}
 
 
-def _list_of(properties: Schema) -> Schema:
-    return _list({"type": "object", "properties": properties})
+def _list_of(properties: Values) -> Values:
+    return array_of({"type": "object", "properties": properties})
 
 
-def _object(properties: Schema, required: tuple[str, ...] = ()) -> Schema:
+def _object(properties: Values, required: tuple[str, ...] = ()) -> Values:
     """Return a closed object schema, which rejects unknown keys and nulls."""
     return {"type": "object", "additionalProperties": False, "properties": properties, "required": list(required)}
 
 
-def _ref(name: str) -> Schema:
+def _ref(name: str) -> Values:
     return {"$ref": f"#/$defs/{name}"}

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from datetime import date, datetime, timedelta
-from functools import cache
+from functools import cache, partial
 from itertools import groupby
 from uuid import UUID
 
@@ -103,7 +103,7 @@ STORED_FACETS = ("need", "topic", "access", "language")
 def register() -> None:
     """Register the vocabularies, school holidays and document sources with the search app."""
     for facet in FIXED_FACETS:
-        registry.register_vocabulary(facet, _fixed_loader(facet))
+        registry.register_vocabulary(facet, partial(_fixed_terms, facet))
     for facet in STORED_FACETS:
         registry.register_vocabulary(facet, _stored_loader(facet))
     registry.register_vocabulary(SCHOOL, get_school_types)
@@ -117,10 +117,6 @@ def register() -> None:
 @cache
 def _fixed_terms(facet: str) -> tuple[registry.Term, ...]:
     return tuple(registry.Term(code, name) for code, name in FIXED_FACETS[facet])
-
-
-def _fixed_loader(facet: str) -> Callable[[], Iterable[registry.Term]]:
-    return lambda: _fixed_terms(facet)
 
 
 def _stored_loader(facet: str) -> Callable[[], Iterable[registry.Term]]:

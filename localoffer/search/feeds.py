@@ -50,7 +50,7 @@ def render_feed(asked: SearchParameters, answer: SearchResponse, *, site: str, t
             link=site + query_string.href,
             description=_format_contacts(answer.urgent),
             unique_id=get_tag_uri(site + query_string.href, None) + ":urgent",
-            updateddate=_start_of_day(today),
+            updateddate=datetime.combine(today, time(), LONDON),
         )
     hits = list(iter_full_matches(answer))
     added = _get_creation_dates(hits)
@@ -91,7 +91,3 @@ def _format_contacts(urgent: Urgent) -> str:
         details = filter(None, (contact.phone, contact.text, contact.url, contact.hours))
         lines.append(" ".join((f"{contact.name}:", *details)))
     return "\n".join(lines)
-
-
-def _start_of_day(day: date) -> datetime:
-    return datetime.combine(day, time(), LONDON)

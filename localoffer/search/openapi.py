@@ -2,7 +2,7 @@
 
 from django.urls import reverse
 
-from localoffer.oruk.openapi import INTEGER, LICENCE, NUMBER, TEXT, Values
+from localoffer.oruk.openapi import INTEGER, LICENCE, NUMBER, TEXT, Values, array_of
 from search import registry
 from search.crisis.levels import Level
 from search.documents import CONJUNCTIVE_FACETS, FACETS
@@ -125,17 +125,13 @@ def _object(required: dict[str, Values], **optional: Values) -> Values:
     return {"type": "object", "required": [*required], "properties": required | optional}
 
 
-def _list(schema: Values) -> Values:
-    return {"type": "array", "items": schema}
-
-
 _CONTACT = _object({"name": TEXT}, phone=TEXT, text=TEXT, url=TEXT, hours=TEXT)
 _LEVEL = TEXT | {
     "enum": [Level.EMERGENCY.value, Level.POSSIBLE.value],
     "description": "For an emergency, show everything in `urgent`. If danger is only possible, one number is enough.",
 }
 _THEME = TEXT | {"enum": CrisisTheme.values, "description": "The kind of danger. Of several, the most immediate."}
-_RESULTS = _list({"$ref": "#/components/schemas/Result"})
+_RESULTS = array_of({"$ref": "#/components/schemas/Result"})
 SCHEMAS: dict[str, Values] = {
     "Answer": _object(
         {
@@ -146,21 +142,21 @@ SCHEMAS: dict[str, Values] = {
             "pages": INTEGER,
             "results": _RESULTS,
             "facets": _object(
-                {}, **{facet: _list(_object({"value": TEXT, "name": TEXT, "count": INTEGER})) for facet in FACETS}
+                {}, **{facet: array_of(_object({"value": TEXT, "name": TEXT, "count": INTEGER})) for facet in FACETS}
             ),
         },
-        understood=_list(_object({"filter": TEXT, "value": TEXT, "text": TEXT, "without": URL})),
+        understood=array_of(_object({"filter": TEXT, "value": TEXT, "text": TEXT, "without": URL})),
         corrected=TEXT | {"description": "The query after spelling correction, if it changed."},
         urgent=_object(
-            {"level": _LEVEL, "title": TEXT, "theme": _THEME, "contacts": _list(_CONTACT)},
+            {"level": _LEVEL, "title": TEXT, "theme": _THEME, "contacts": array_of(_CONTACT)},
             instruction=TEXT | {"description": "What to do, starting with when to call 999. Absent if danger is only possible."},
-            links=_list(_object({"theme": _THEME, "text": TEXT, "url": URL})),
+            links=array_of(_object({"theme": _THEME, "text": TEXT, "url": URL})),
         ),
         helpline=_CONTACT | {"description": "One helpline, for a query about bullying or loneliness without danger."},
         definition=_object({"term": TEXT, "text": TEXT, "url": URL}) | {"description": "The glossary entry that answers the query."},
-        problems=_list(TEXT),
+        problems=array_of(TEXT),
         decisions=_RESULTS,
-        relaxations=_list(_object({"without": TEXT, "total": INTEGER, "url": URL})),
+        relaxations=array_of(_object({"without": TEXT, "total": INTEGER, "url": URL})),
     ),
     "Result": _object(
         {"kind": TEXT, "id": TEXT, "title": TEXT, "url": URL, "reach": TEXT | {"enum": ["place", "city", "national"]}},
@@ -168,10 +164,10 @@ SCHEMAS: dict[str, Values] = {
         distance_miles=NUMBER,
         next=TEXT | {"format": "date-time"},
         confirmed_on=TEXT | {"format": "date"},
-        lacks=_list(TEXT),
-        caveats=_list(TEXT) | {"description": "Requested access needs that are met partly, or at only some venues."},
-        why=_list(TEXT),
+        lacks=array_of(TEXT),
+        caveats=array_of(TEXT) | {"description": "Requested access needs that are met partly, or at only some venues."},
+        why=array_of(TEXT),
     ),
     "Alike": _object({"results": _RESULTS}),
-    "Suggestions": _object({"query": TEXT, "suggestions": _list(_object({"text": TEXT, "kind": TEXT}, url=URL))}),
+    "Suggestions": _object({"query": TEXT, "suggestions": array_of(_object({"text": TEXT, "kind": TEXT}, url=URL))}),
 }  # fmt: skip

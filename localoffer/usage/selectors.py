@@ -126,7 +126,7 @@ def list_not_found(period: Period) -> Ranking:
             total -= in_small_months
         if total:
             ranking.append((name, total))
-    return _rank(ranking)
+    return sorted(ranking, key=lambda row: (-row[1], row[0]))[:TOP]
 
 
 def list_counted(listings: ServiceQuerySet) -> list[Service]:
@@ -168,10 +168,6 @@ def _select(measure: Measure, period: Period) -> QuerySet[DailyTotal]:
 
 def _count_by_key(measure: Measure, period: Period) -> Counter[str]:
     return Counter(dict(_select(measure, period).values_list("key").annotate(Sum("count"))))
-
-
-def _rank(rows: Ranking) -> Ranking:
-    return sorted(rows, key=lambda row: (-row[1], row[0]))[:TOP]
 
 
 def present_totals(period: Period, *, compare: bool = False) -> Iterator[Part]:

@@ -107,6 +107,8 @@ def _find_lines(
 
 
 class Row(NamedTuple):
+    """A session in a day's list. A folded one is hidden under a heading until the family opens it."""
+
     slot: Slot
     fold: str = ""  # the heading that it is folded under, if any
 

@@ -1,1 +1,1 @@
-"""Read when sessions run: `words` and `tokens` find the typed parts, `grammar` joins them, `reader` gives sessions."""
+"""Read when sessions run: `tokens` finds the typed parts, `grammar` joins them, `reader` gives sessions."""

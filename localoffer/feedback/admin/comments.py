@@ -140,7 +140,7 @@ def _get_readable_comments(user: Any) -> CommentQuerySet:
 class CommentActionView(ActionView):
     model = Comment
     template_name = "localoffer/admin/feedback/comment_act.html"
-    # The action's name, in its URL and in `respond.get_available_actions()`.
+    # The action's name, in its URL and in `actions.get_available_actions()`.
     code = ""
 
     def get_queryset(self) -> QuerySet[Comment]:

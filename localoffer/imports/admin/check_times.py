@@ -182,6 +182,73 @@ def _find_missing_details(session: Schedule) -> Iterator[str]:
         yield "a start time"
 
 
+class _AnswerForm(SessionForm):
+    def __init__(self, *args: Any, is_incomplete: bool = False, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.is_incomplete = is_incomplete
+
+    @property
+    def with_preview(self) -> str:
+        return render_to_string("localoffer/admin/schedules/session.html", {"form": self, **present_preview(self)})
+
+    @property
+    def needs_first_date(self) -> bool:
+        return self.instance.interval > 1 and not (self.instance.dtstart or self.instance.valid_from)
+
+    @property
+    def has_option_errors(self) -> bool:
+        return self.is_incomplete or self.needs_first_date or super().has_option_errors
+
+
+class _BaseAnswerFormSet(forms.BaseFormSet):
+    def __init__(self, data: Any, question: Question) -> None:
+        self.question = question
+        self.suggested = question.suggest_sessions()
+        super().__init__(data, initial=[{} for _ in self.suggested], prefix="sessions")
+
+    def get_form_kwargs(self, index: int | None) -> dict[str, Any]:
+        if index is not None and index < len(self.suggested):
+            return {"instance": self.suggested[index], "is_incomplete": bool(self.question.unused_restrictions)}
+        return {"instance": self.question.build_session({})}
+
+    @property
+    def sessions(self) -> list[Schedule]:
+        added = [form for form in self.extra_forms if form.has_changed()]
+        return [form.instance for form in (*self.initial_forms, *added) if not form.cleaned_data.get("DELETE")]
+
+    def clean(self) -> None:
+        if any(self.errors):
+            return
+        if not self.sessions or not all(session.has_set_times for session in self.sessions):
+            message = "Enter the days and a start time for each session, or select “No set times”."
+            raise forms.ValidationError(message, code="times_required")
+        if self.question.unused_restrictions and not (self.has_changed() or "dates-are-right" in self.data):
+            message = "Change the dates to fit the source’s words, or tick that they are right."
+            raise forms.ValidationError(message, code="restriction_unused")
+
+
+AnswerFormSet: Any = forms.formset_factory(
+    _AnswerForm, _BaseAnswerFormSet, extra=0, can_delete=True, max_num=_MAX_SESSIONS, validate_max=True
+)
+
+
+@transaction.atomic
+def _save_answer(*, question: Question, sessions: list[Schedule], by: AbstractBaseUser) -> None:
+    """Replace the question's sessions, reusing their rows."""
+    reason = TIMES_CHECKED
+    if question.is_unexplained:
+        # An import cannot tell whether the words have changed, so the answer needs the protection of an ordinary edit.
+        reason = "Times entered"
+    for position, (stored, session) in enumerate(zip_longest(question.sessions, sessions)):
+        if session is None:
+            stored.delete_as(by, reason)
+            continue
+        session.pk = stored.pk if stored else None
+        session.oruk_id = stored.oruk_id if stored else derive_session_id(question.stored, position)
+        session.is_unsure = False
+        session.save_as(by, reason)
+
+
 class _IndexView(BaseAdminView, TemplateView):
     page_title = INDEX_TITLE
     header_icon = "time"
@@ -267,70 +334,3 @@ class CheckTimesViewSet(ViewSet):
             path("access/", for_venue_editors(ACCESS.start), name="start_access"),
             path("access/<uuid:pk>/", for_venue_editors(show_question), name="access"),
         ]
-
-
-@transaction.atomic
-def _save_answer(*, question: Question, sessions: list[Schedule], by: AbstractBaseUser) -> None:
-    """Replace the question's sessions, reusing their rows."""
-    reason = TIMES_CHECKED
-    if question.is_unexplained:
-        # An import cannot tell whether the words have changed, so the answer needs the protection of an ordinary edit.
-        reason = "Times entered"
-    for position, (stored, session) in enumerate(zip_longest(question.sessions, sessions)):
-        if session is None:
-            stored.delete_as(by, reason)
-            continue
-        session.pk = stored.pk if stored else None
-        session.oruk_id = stored.oruk_id if stored else derive_session_id(question.stored, position)
-        session.is_unsure = False
-        session.save_as(by, reason)
-
-
-class _AnswerForm(SessionForm):
-    def __init__(self, *args: Any, is_incomplete: bool = False, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.is_incomplete = is_incomplete
-
-    @property
-    def with_preview(self) -> str:
-        return render_to_string("localoffer/admin/schedules/session.html", {"form": self, **present_preview(self)})
-
-    @property
-    def needs_first_date(self) -> bool:
-        return self.instance.interval > 1 and not (self.instance.dtstart or self.instance.valid_from)
-
-    @property
-    def has_option_errors(self) -> bool:
-        return self.is_incomplete or self.needs_first_date or super().has_option_errors
-
-
-class _BaseAnswerFormSet(forms.BaseFormSet):
-    def __init__(self, data: Any, question: Question) -> None:
-        self.question = question
-        self.suggested = question.suggest_sessions()
-        super().__init__(data, initial=[{} for _ in self.suggested], prefix="sessions")
-
-    def get_form_kwargs(self, index: int | None) -> dict[str, Any]:
-        if index is not None and index < len(self.suggested):
-            return {"instance": self.suggested[index], "is_incomplete": bool(self.question.unused_restrictions)}
-        return {"instance": self.question.build_session({})}
-
-    @property
-    def sessions(self) -> list[Schedule]:
-        added = [form for form in self.extra_forms if form.has_changed()]
-        return [form.instance for form in (*self.initial_forms, *added) if not form.cleaned_data.get("DELETE")]
-
-    def clean(self) -> None:
-        if any(self.errors):
-            return
-        if not self.sessions or not all(session.has_set_times for session in self.sessions):
-            message = "Enter the days and a start time for each session, or select “No set times”."
-            raise forms.ValidationError(message, code="times_required")
-        if self.question.unused_restrictions and not (self.has_changed() or "dates-are-right" in self.data):
-            message = "Change the dates to fit the source’s words, or tick that they are right."
-            raise forms.ValidationError(message, code="restriction_unused")
-
-
-AnswerFormSet: Any = forms.formset_factory(
-    _AnswerForm, _BaseAnswerFormSet, extra=0, can_delete=True, max_num=_MAX_SESSIONS, validate_max=True
-)

@@ -7,7 +7,6 @@ from uuid import UUID
 
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import connection, models, transaction
-from django.db.models import Model
 from django.utils import timezone
 
 from localoffer.listings.edits.undo_log import Changed, Created, Entry, Removed
@@ -22,20 +21,20 @@ class EditWriter:
 
     def __init__(self) -> None:
         self.entries: dict[UUID, list[Entry]] = defaultdict(list)
-        self.created: dict[type[Model], list[Model]] = defaultdict(list)
-        self.removed: dict[type[Model], list[Model]] = defaultdict(list)
-        self.changed: dict[type[Model], set[Model]] = defaultdict(set)
-        self.fields: dict[type[Model], set[str]] = defaultdict(set)
+        self.created: dict[type[models.Model], list[models.Model]] = defaultdict(list)
+        self.removed: dict[type[models.Model], list[models.Model]] = defaultdict(list)
+        self.changed: dict[type[models.Model], set[models.Model]] = defaultdict(set)
+        self.fields: dict[type[models.Model], set[str]] = defaultdict(set)
 
-    def create(self, service: Service, row: Model) -> None:
+    def create(self, service: Service, row: models.Model) -> None:
         self.created[type(row)].append(row)
         self.entries[service.pk].append(Created(row))
 
-    def remove(self, service: Service, row: Model) -> None:
+    def remove(self, service: Service, row: models.Model) -> None:
         self.removed[type(row)].append(row)
         self.entries[service.pk].append(Removed(row))
 
-    def change(self, service: Service, row: Model, name: str, value: Any) -> None:
+    def change(self, service: Service, row: models.Model, name: str, value: Any) -> None:
         self.entries[service.pk].append(Changed(row, {name: getattr(row, name)}))
         setattr(row, name, value)
         self.changed[type(row)].add(row)

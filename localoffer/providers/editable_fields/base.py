@@ -5,7 +5,6 @@ from dataclasses import KW_ONLY, dataclass
 from typing import Any
 
 from django import forms
-from django.core.exceptions import ValidationError
 
 from localoffer.exceptions import ActionError
 from localoffer.lib import clusters
@@ -112,11 +111,6 @@ class Field:
 
     def format(self, value: Value) -> str:
         raise NotImplementedError
-
-
-def input_error(name: str, message: str, *, code: str) -> ValidationError:
-    """Return an error for the input `name`."""
-    return ValidationError({name: ValidationError(message, code=code)})
 
 
 def place_label(place: Location) -> str:

@@ -7,10 +7,11 @@ from typing import Any
 
 from django import forms
 
+from localoffer.exceptions import field_error
 from localoffer.lib.contacts import is_personal_name
 from localoffer.models import Contact, Language, Phone, Service, Term
 from localoffer.privacy.actions import withdraw_consent
-from localoffer.providers.editable_fields.base import Input, RelatedField, Value, clean_text, input_error
+from localoffer.providers.editable_fields.base import Input, RelatedField, Value, clean_text
 from signpost import settable_clock
 
 
@@ -42,7 +43,7 @@ class PhonesField(RelatedField):
 
     def validate(self, value: dict[str, Any]) -> None:
         if sum(char.isdigit() for char in value["number"]) < 3:
-            raise input_error("number", "Enter the phone number in digits.", code="invalid_phone")
+            raise field_error("number", "Enter the phone number in digits.", code="invalid_phone")
 
     def format(self, value: Value) -> str:
         return "" if value is None else ": ".join(filter(None, (value["for"], value["number"])))
@@ -105,12 +106,12 @@ class ContactsField(RelatedField):
         if old and all(fields[name] == old[name] for name in self.words):
             return dict(old)
         if any(fields.values()) and not cleaned.get("agreed"):
-            raise input_error("agreed", "Ask them first. Tick this when they agree.", code="consent_required")
+            raise field_error("agreed", "Ask them first. Tick this when they agree.", code="consent_required")
         return fields | {"agreed": settable_clock.today().isoformat() if any(fields.values()) else None}
 
     def validate(self, value: dict[str, Any]) -> None:
         if not any(value[name] for name in self.words):
-            raise input_error("name", "Enter who to ask for, or tick the box to remove this contact.", code="required")
+            raise field_error("name", "Enter who to ask for, or tick the box to remove this contact.", code="required")
 
     def format(self, value: Value) -> str:
         return "" if value is None else ", ".join(filter(None, (value[name] for name in self.words)))
@@ -144,7 +145,7 @@ class LanguagesField(RelatedField):
 
     def validate(self, value: dict[str, Any]) -> None:
         if not value["name"]:
-            raise input_error("name", "Enter the language, or tick the box to remove it.", code="required")
+            raise field_error("name", "Enter the language, or tick the box to remove it.", code="required")
 
     def format(self, value: Value) -> str:
         return "" if value is None else str(value["name"])

@@ -8,9 +8,10 @@ from django.core import signing
 from django.core.exceptions import ValidationError
 from wagtail.images.models import Image
 
+from localoffer.exceptions import field_error
 from localoffer.models import Service
 from localoffer.providers import photos
-from localoffer.providers.editable_fields.base import DeletedRowError, Field, Input, Value, clean_text, input_error
+from localoffer.providers.editable_fields.base import DeletedRowError, Field, Input, Value, clean_text
 
 SALT = "localoffer.provider-photo"
 
@@ -82,7 +83,7 @@ class PhotoField(Field):
             pk = Image.objects.get(pk=signing.Signer(salt=SALT).unsign(cleaned["stored"])).pk
         except (signing.BadSignature, Image.DoesNotExist):
             message = "We do not have your photo. Choose it again, or delete its description."
-            raise input_error("file", message, code="photo_missing") from None
+            raise field_error("file", message, code="photo_missing") from None
         if not alt:
             errors["alt"] = ValidationError("Say what the photo shows.", code="required")
         if pk != old["id"] and not cleaned["agreed"]:

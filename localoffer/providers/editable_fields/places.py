@@ -5,6 +5,7 @@ from typing import Any
 
 from django import forms
 
+from localoffer.exceptions import field_error
 from localoffer.lib import clusters
 from localoffer.models import AccessFact, Answer, Location, LocationType, Service, ServiceAtLocation, Term
 from localoffer.models.locations import FULL_POSTCODE, format_postcode, get_postcode_error
@@ -17,7 +18,6 @@ from localoffer.providers.editable_fields.base import (
     RelatedField,
     Value,
     clean_text,
-    input_error,
     place_label,
 )
 from localoffer.providers.editable_fields.categories import build_term_checkboxes, get_terms
@@ -128,9 +128,9 @@ class VenuesField(RelatedField):
 
     def validate(self, value: dict[str, Any]) -> None:
         if not FULL_POSTCODE.fullmatch(value["postcode"].replace(" ", "")):
-            raise input_error("postcode", "Enter a full postcode, for example SW1A 1AA.", code="incomplete_postcode")
+            raise field_error("postcode", "Enter a full postcode, for example SW1A 1AA.", code="incomplete_postcode")
         if error := get_postcode_error(value["postcode"]):
-            raise input_error("postcode", error, code="unknown_district")
+            raise field_error("postcode", error, code="unknown_district")
 
     def format(self, value: Value) -> str:
         if value is None:
@@ -266,7 +266,7 @@ class AccessibilityField(Field):
     def value(self, cleaned: Mapping[str, Any], old: Value) -> Value:
         value = {"answer": cleaned.get("answer", ""), "words": clean_text(cleaned.get("words") or "")}
         if value["words"] and value["answer"] == Answer.NOT_ASKED:
-            raise input_error("answer", "Select yes, partly or no to go with your note.", code="required")
+            raise field_error("answer", "Select yes, partly or no to go with your note.", code="required")
         return value
 
     def format(self, value: Value) -> str:

@@ -7,11 +7,12 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 
+from localoffer.exceptions import field_error
 from localoffer.lib.formatting import format_price_label
 from localoffer.lib.values.prices import fit_words
 from localoffer.listing_fields import COST
 from localoffer.models import CostOption, Payer
-from localoffer.providers.editable_fields.base import Input, RelatedField, Value, clean_text, input_error
+from localoffer.providers.editable_fields.base import Input, RelatedField, Value, clean_text
 from localoffer.providers.form_fields import PoundsField
 
 
@@ -76,7 +77,7 @@ class PricesField(RelatedField):
 
     def validate(self, value: dict[str, Any]) -> None:
         if value["amount"] is None and not value["per"]:
-            raise input_error("amount", "Enter the price, or 0 if it is free.", code="required")
+            raise field_error("amount", "Enter the price, or 0 if it is free.", code="required")
 
     def format(self, value: Value) -> str:
         if value is None:

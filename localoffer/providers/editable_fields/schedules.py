@@ -9,16 +9,9 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.utils.text import capfirst
 
+from localoffer.exceptions import field_error
 from localoffer.models import Frequency, Schedule, Season, Service
-from localoffer.providers.editable_fields.base import (
-    Change,
-    DeletedRowError,
-    Field,
-    Input,
-    RelatedField,
-    Value,
-    input_error,
-)
+from localoffer.providers.editable_fields.base import Change, DeletedRowError, Field, Input, RelatedField, Value
 from localoffer.providers.form_fields import ClockField, DayField
 from localoffer.schedules.descriptions import DAY_NAMES, describe_days, describe_pattern
 from localoffer.schedules.occurrences import DAYS
@@ -131,7 +124,7 @@ class SchedulesField(RelatedField):
         if (old is None and day) or (old and "day" in old):
             value["day"] = day
             if day and day < settable_clock.today().isoformat() and day != (old or {}).get("day"):
-                raise input_error("day", "This date has passed. Enter a future date.", code="past_date")
+                raise field_error("day", "This date has passed. Enter a future date.", code="past_date")
         if (old is None and (days or cleaned.get("start") or not day)) or (old and "byday" in old):
             value["byday"] = days
             value |= _clean_frequency(cleaned, old or {})
@@ -146,11 +139,11 @@ class SchedulesField(RelatedField):
 
     def validate(self, value: dict[str, Any]) -> None:
         if "byday" in value and not value["byday"]:
-            raise input_error("byday", "Select the days that the session runs.", code="required")
+            raise field_error("byday", "Select the days that the session runs.", code="required")
         if "day" in value and not value["day"]:
-            raise input_error("day", "Enter the date.", code="required")
+            raise field_error("day", "Enter the date.", code="required")
         if "day" in value and "byday" in value:
-            raise input_error(
+            raise field_error(
                 "day",
                 "Select days of the week or enter one date, not both. You can add the other afterwards.",
                 code="conflicting_days",
@@ -158,7 +151,7 @@ class SchedulesField(RelatedField):
         if value.get("week") == _FORTNIGHTLY:
             _validate_start(value)
         if value["closes"] and not value["opens"]:
-            raise input_error("opens", "Enter a start time.", code="required")
+            raise field_error("opens", "Enter a start time.", code="required")
 
     def format(self, value: Value) -> str:
         if value is None:
@@ -176,7 +169,6 @@ class SchedulesField(RelatedField):
 
     def get_label(self, key: str, value: Value) -> str:
         return f"Time: {self.format(value)}" if value else "A new time"
-
 
 
 TIMES = SchedulesField("schedule", "times", "Days and times", at_once=True)
@@ -247,14 +239,14 @@ def _clean_frequency(cleaned: Mapping[str, Any], old: Mapping[str, Any]) -> dict
         return {"week": week, "start": start}
     if start and start != old.get("start"):
         message = "Select “Fortnightly”, or delete this date."
-        raise input_error("start", message, code="not_fortnightly")
+        raise field_error("start", message, code="not_fortnightly")
     return {"week": week} if week in WEEKS else {}
 
 
 def _validate_start(value: dict[str, Any]) -> None:
     if not value["start"]:
         message = "Enter the date of the next session, so that we show the right weeks."
-        raise input_error("start", message, code="required")
+        raise field_error("start", message, code="required")
     if error := check_weekday(date.fromisoformat(value["start"]), value["byday"]):
         raise ValidationError({"start": error})
 

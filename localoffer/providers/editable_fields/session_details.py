@@ -7,11 +7,12 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 
+from localoffer.exceptions import field_error
 from localoffer.lib.values.ages import MAX_AGE
 from localoffer.lib.values.prices import fit_words, is_unit
 from localoffer.listing_fields import COST
 from localoffer.models import Schedule, Service
-from localoffer.providers.editable_fields.base import Change, Input, RelatedField, Value, clean_text, input_error
+from localoffer.providers.editable_fields.base import Change, Input, RelatedField, Value, clean_text
 from localoffer.providers.editable_fields.schedules import TIMES
 from localoffer.providers.form_fields import AgeField, PoundsField
 from localoffer.schedules.details import DETAIL_FIELDS, NO_DETAILS, SessionDetails, get_details
@@ -126,7 +127,7 @@ def clean_details(cleaned: Mapping[str, Any], old: SessionDetails) -> SessionDet
     details = SessionDetails(*(cleaned[name] for name in DETAIL_FIELDS))
     if details.maximum_age is not None and details.maximum_age < (details.minimum_age or 0):
         message = "The oldest age cannot be lower than the youngest."
-        raise input_error("maximum_age", message, code="invalid_age_range")
+        raise field_error("maximum_age", message, code="invalid_age_range")
     age_words = clean_text(details.age_description)
     price_words = _clean_price_words(details.price, clean_text(details.price_description), old)
     return details._replace(age_description=age_words, price_description=price_words).separate_price()
