@@ -17,6 +17,7 @@ from cms.repairs import (
     session_prices,
     strategy_priorities,
     synonyms,
+    time_labels,
 )
 from localoffer.reviews.actions.flag import flag_date_conflicts
 
