@@ -10,12 +10,12 @@ from collections import defaultdict
 from collections.abc import Iterator
 from datetime import date, datetime, time, timedelta
 from typing import Any
+from zoneinfo import ZoneInfo
 
 import icalendar
 import recurring_ical_events
 
-from signpost.settable_clock import LONDON
-
+LONDON = ZoneInfo("Europe/London")
 DAY = timedelta(days=1)
 MAX_DATES = 400
 FREQUENCIES = {"DAILY", "WEEKLY", "MONTHLY", "YEARLY"}
