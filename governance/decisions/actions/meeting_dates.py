@@ -1,6 +1,6 @@
 """Correct a meeting's start or details, or the date of a decision between meetings, and every date that follows."""
 
-from datetime import date, datetime
+from datetime import date, datetime, time
 
 from django.db.models import Q, QuerySet
 from django.utils import timezone
@@ -10,7 +10,7 @@ from governance.core.ledger import chain, corrections
 from governance.core.permissions import validate_clerk
 from governance.decisions import shortfalls
 from governance.exceptions import raise_if_errors
-from governance.meetings.actions import external, merge, schedule
+from governance.meetings.actions import external, schedule
 from governance.meetings.details import find_changes
 from governance.models import Basis, DateCorrection, Decision, Edition, Meeting, Person
 from governance.models.decisions.decision import DecisionQuerySet
@@ -23,16 +23,6 @@ from signpost.errors import ErrorDetail
 
 
 def correct_meeting(*, meeting: Meeting, starts_at: datetime, reason: str, by: Person, **details: str) -> Meeting:
-    """Correct the meeting. If that makes it a duplicate, merge the two and return the one that stays."""
-    with chain.write_transaction():
-        duplicate = merge.find_duplicate(Meeting.objects.get(pk=meeting.pk), starts_at)
-        meeting = correct_dates(meeting=meeting, starts_at=starts_at, reason=reason, by=by, **details)
-        if duplicate:
-            return merge.merge_meetings(meeting=meeting, duplicate=duplicate, reason=reason, by=by)
-        return meeting
-
-
-def correct_dates(*, meeting: Meeting, starts_at: datetime, reason: str, by: Person, **details: str) -> Meeting:
     """Correct the meeting, its decisions' dates and shortfalls, and the dates on which their editions take effect."""
     with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
@@ -95,11 +85,27 @@ def validate_meeting_correction(
             return errors
     if errors := _validate_order(meeting, timezone.localdate(starts_at)):
         return errors
-    errors = schedule.validate_start_time(meeting.body, starts_at)
-    if duplicate := merge.find_duplicate(meeting, starts_at):
-        errors = [error for error in errors if getattr(error, "code", "") != "duplicate_meeting"]
-        errors += _validate_officer(duplicate, by) + merge.validate_merge(meeting, duplicate)
-    return errors
+    return _validate_no_collision(meeting, starts_at) or schedule.validate_start_time(meeting.body, starts_at)
+
+
+def _validate_no_collision(meeting: Meeting, starts_at: datetime) -> list[str]:
+    """Refuse to put another team's meeting on top of one that is recorded. An unknown time matches any that day."""
+    if not meeting.is_external:
+        return []
+    start = timezone.localtime(starts_at)
+    states = (MeetingState.SCHEDULED, MeetingState.REPORTED)
+    others = meeting.body.meetings.filter(starts_at__date=start.date(), state__in=states, date_stated="")
+    if start.time() != time.min:
+        others = others.filter(starts_at__time__in=(start.time(), time.min))
+    if not others.exclude(pk=meeting.pk).exists():
+        return []
+    message = (
+        f"The {meeting.body} already has a meeting on {format_date(start.date())}. Check the date. "
+        "If it is right, give the two meetings different start times, and both will be listed."
+    )
+    if meeting.state == MeetingState.SCHEDULED:
+        message += " To move a draft to the other meeting instead, open the draft and select “Correct the date”."
+    return [ErrorDetail(message, code="duplicate_meeting")]
 
 
 def _validate_order(meeting: Meeting, day: date) -> list[str]:

@@ -10,7 +10,6 @@ from governance.rules import dates
 from governance.states import MeetingState
 from governance.ui.base_forms import ReasonForm
 from governance.ui.buttons.base import Actions, RecordActionView
-from governance.ui.record_urls import get_detail_url
 
 
 class _StartTimeView(RecordActionView):
@@ -27,9 +26,6 @@ class CorrectMeetingView(_StartTimeView):
     action = staticmethod(meeting_dates.correct_meeting)
     validator = staticmethod(meeting_dates.validate_meeting_correction)
     success_message = "Meeting corrected."
-
-    def get_success_url(self) -> str:
-        return get_detail_url(self.result)
 
 
 class AskChairView(RecordActionView):

@@ -10,10 +10,7 @@ from django.utils import timezone
 
 from governance.decisions.actions import meeting_dates
 from governance.meetings import papers
-from governance.meetings.actions import merge
-from governance.meetings.details import get_label
 from governance.models import Decision, Meeting, Person
-from governance.models.meeting_fields import DETAIL_FIELDS
 from governance.rules import attendance, effective_dates, terms_of_reference
 from governance.states import TO_COME, EditionState
 from signpost.dates import format_date, format_date_time, format_weekday_date
@@ -34,7 +31,7 @@ def find_effects(meeting: Meeting, *, starts_at: datetime, reason: str, by: Pers
     """Raise `ActionError` if the correction would be refused."""
     with transaction.atomic():
         before = dict(_list_facts(meeting))
-        corrected = meeting_dates.correct_dates(meeting=meeting, starts_at=starts_at, reason=reason, by=by, **details)
+        corrected = meeting_dates.correct_meeting(meeting=meeting, starts_at=starts_at, reason=reason, by=by, **details)
         after = dict(_list_facts(corrected))
         warnings = list(dict.fromkeys(_list_warnings(meeting, corrected)))
         transaction.set_rollback(True)
@@ -86,8 +83,6 @@ def _format_start(day: date | None) -> str:
 def _list_warnings(meeting: Meeting, corrected: Meeting) -> Iterator[str]:
     if corrected.starts_at <= timezone.now() < meeting.starts_at:
         yield "The new date and time are in the past, so nobody will be emailed."
-    if duplicate := merge.find_duplicate(meeting, corrected.starts_at):
-        yield from _describe_merge(*merge.choose_survivor(corrected, duplicate))
     old_day = attendance.day_of(meeting)
     day = attendance.day_of(corrected)
     if day == old_day:
@@ -101,21 +96,6 @@ def _list_warnings(meeting: Meeting, corrected: Meeting) -> Iterator[str]:
         yield "The heading of the minutes will show the new date. Check any date that you typed in their text."
     for other in _find_decisions_out_of_order(corrected):
         yield f"This is out of order with the related decision of the {other.body_name} on {other.date_text}."
-
-
-def _describe_merge(survivor: Meeting, discarded: Meeting) -> Iterator[str]:
-    yield (
-        f"The {survivor.body} already has a meeting on that date. The two will be merged, with all their items and "
-        "decisions. You cannot undo this. If it met twice, give each meeting its start time instead."
-    )
-    labels = {name: get_label(name) for name in DETAIL_FIELDS}
-    labels["official_record_url"] = "link to the minutes"
-    for name, label in labels.items():
-        value = getattr(survivor, name)
-        if value and getattr(discarded, name) not in ("", value):
-            yield f"They differ in their {label}. The merged meeting will use “{value}”."
-    if survivor.minutes.exists() and discarded.minutes.exists():
-        yield "Each has a copy of the minutes. The merged meeting will show only one, so check it afterwards."
 
 
 def _find_decisions_out_of_order(meeting: Meeting) -> Iterator[Decision]:

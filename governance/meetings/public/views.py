@@ -29,7 +29,7 @@ def meetings(request: HttpRequest) -> HttpResponse:
 
 @require_safe
 def meeting(request: HttpRequest, pk: int) -> HttpResponse:
-    """Show a meeting, redirecting from one that was merged into it."""
+    """Show a meeting. A discarded duplicate, whose `continued_as` has its business, redirects there."""
     match = Meeting.objects.select_related("body", "continued_as__body").filter(pk=pk).first()
     if match is None:
         merged = get_object_or_404(Meeting._base_manager, pk=pk, continued_as__isnull=False)

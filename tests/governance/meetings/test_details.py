@@ -13,9 +13,9 @@ from governance.bodies.actions import registers
 from governance.core.ledger.corrections import get_corrected_on
 from governance.decisions.actions.meeting_dates import correct_meeting
 from governance.exceptions import ActionError
-from governance.meetings.actions import agenda, external, papers, private_session, schedule, status
+from governance.meetings.actions import agenda, papers, private_session, schedule, status
 from governance.meetings.exports.registry import KINDS as PAPERS
-from governance.models import Access, Body, LedgerPayload, LegalKind, Meeting, Post, Seat
+from governance.models import Access, LedgerPayload, LegalKind, Meeting, Post, Seat
 from governance.models.meeting_fields import DETAIL_FIELDS, ENTRY_FIELDS, MINUTED_FIELDS
 from tests.errors import raises_code
 from tests.factories import governance as making
@@ -127,18 +127,6 @@ def test_postponing_keeps_them(meeting, by, delay):
     later = status.postpone_meeting(meeting=meeting, starts_at=meeting.starts_at + delay, reason="Snow.", by=by)
 
     assert get_stored(later) == FIRST
-
-
-def test_merging_keeps_them(send_board, clerk):
-    by = send_board.clerk
-    body = Body(name="Cabinet", slug="cabinet", official_record=Body.OfficialRecord.EXTERNAL)
-    registers.save_record(row=body, by=making.BY)
-    right = external.get_or_create_meeting(body=body, day=timezone.localdate() + WEEK, by=by)
-    wrong = external.get_or_create_meeting(body=body, day=timezone.localdate() + 2 * WEEK, by=by)
-
-    correct_meeting(meeting=wrong, starts_at=right.starts_at, reason="A slip.", by=by, **FIRST)
-
-    assert find_in(clerk.get(reverse("governance_admin:meeting", args=[right.pk]), follow=True).text) == ALL
 
 
 def test_members_get_them_by_email_and_in_the_calendar(committee, by, mailoutbox, django_capture_on_commit_callbacks):
