@@ -28,11 +28,6 @@ def compare_html(before: str, after: str, *, titles: tuple[str, str] | None = No
     return Comparison(tuple(paragraphs))
 
 
-def between_lines(before: list[str], after: list[str]) -> tuple[Paragraph, ...]:
-    """Compare two lists of plain paragraphs."""
-    return tuple(_compare_section([Block(line) for line in before], [Block(line) for line in after]))
-
-
 def _split_at_shared_headings(old: _Text, new: _Text) -> Iterator[tuple[_Text, _Text]]:
     """Keep a line that many sections repeat, such as a due date, from being paired with another section's."""
     old_positions = _find_headings(old)

@@ -37,7 +37,6 @@ EXCUSED = {
         "governance_admin:printed*",
         "governance_admin:record*",
         "governance_admin:decision-changes-file",
-        "governance_admin:minutes-signed",
         "governance_reports:annex",
         "governance_reports:download",
         "tracker_admin:index",

@@ -25,7 +25,7 @@ _DRAFT = "Draft, not yet confirmed"
 _CONFIRMED = "Confirmed at the meeting of "
 _MEETING_DETAILS = "Date, time or venue"
 _QUERIED = "Accuracy queried"
-# Releases 1 to 5 ended the minutes with this heading and label.
+# A Word copy that a clerk kept may end with this heading and label, which are no longer printed.
 _RECORD = "Verification"
 _CHECKPOINT = "Audit trail checkpoint"
 
@@ -62,21 +62,11 @@ def list_for_pack(meeting: Meeting, *, is_exempt: bool = False) -> Iterator[tupl
         yield item, Outline(title, "", (Paragraph(outline.standing, "Status"), *outline.parts))
 
 
-def of_version(written: Minutes) -> Outline:
-    """Return the outline of one version of the minutes, without the status and checkpoint, which change over time."""
-    meeting = written.meeting
-    return Outline("Minutes", formatting.format_meeting(meeting), (*_heading(meeting), *_body(meeting, written)))
-
-
 def is_generated_line(line: str) -> bool:
     """Return whether a printed line is the status or checkpoint, which can differ between prints."""
     if line in (_DRAFT, _RECORD) or verification.is_line(line):
         return True
     return line.startswith((_CONFIRMED, "Corrected on ", f"{_MEETING_DETAILS}: ", f"{_QUERIED}: ", f"{_CHECKPOINT}: "))
-
-
-def is_former_checkpoint(line: str) -> bool:
-    return line.startswith(f"{_CHECKPOINT}: ")
 
 
 def apply_corrections(meeting: Meeting, text: str) -> str:

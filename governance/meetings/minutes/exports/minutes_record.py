@@ -173,11 +173,11 @@ def _minute_wording(decision: Decision, item: AgendaItem) -> Iterator[Part]:
     if wording and is_carried and not is_only_noted:
         return format_resolution(wording, decision.get_outcome_display(), versions[0].minute_number)
     if wording and decision.outcome == Outcome.REJECTED and versions[-1].kind in _PLAINLY_REJECTED:
-        return format_rejection(wording, decision.get_outcome_display(), versions[0].minute_number)
+        return _format_rejection(wording, decision.get_outcome_display(), versions[0].minute_number)
     return label_wording(decision, item)
 
 
-def format_rejection(wording: str, outcome: str, minute_number: str) -> Iterator[Paragraph]:
+def _format_rejection(wording: str, outcome: str, minute_number: str) -> Iterator[Paragraph]:
     """Yield the exact wording, with the outcome before it unless its first line gives that itself."""
     labels = [f"Minute {minute_number}"] if minute_number else []
     first_line = wording.splitlines()[0].strip()

@@ -1,22 +1,16 @@
-"""The generated parts of the minutes need no tidying, and signed copies still match them."""
-
-from dataclasses import replace
+"""The generated parts of the minutes need no tidying."""
 
 import pytest
 
-from governance.core.files.actions import store_file
 from governance.decisions.actions import meeting_dates
 from governance.meetings.actions.action_items import assign_action
-from governance.meetings.minutes.actions.minutes import publish_minutes, sign_minutes
+from governance.meetings.minutes.actions.minutes import publish_minutes
 from governance.meetings.minutes.actions.notes import write_notes
 from governance.meetings.minutes.exports import minutes as printed
-from governance.meetings.minutes.exports.signed_diff import get_differences
 from governance.models import Seat
 from governance.scrutiny.actions.corrections import correct_action
 from governance.states import Outcome
-from signpost.exports import to_docx
-from signpost.exports.letterhead import get_letterhead
-from signpost.exports.outline import Paragraph, as_text
+from signpost.exports.outline import as_text
 from tests.factories import governance as making
 
 pytestmark = pytest.mark.django_db
@@ -86,20 +80,3 @@ def test_a_corrected_action_says_what_changed(send_board, item):
     correct_action(action=action, text="Ask heads", reason="A slip.", by=clerk)
 
     assert "The wording changed, so this entry now reads “Action: Ask heads" in read(item)
-
-
-def test_a_copy_signed_with_the_former_label_has_no_differences(send_board, item):
-    making.record(send_board, item, Outcome.REJECTED, wording=LOST, replaces=making.record(send_board, item))
-    minutes = write_notes(meeting=item.meeting, notes={}, by=send_board.clerk)
-    outline = printed.of_version(minutes)
-    parts = list(outline.parts)
-    position = parts.index(Paragraph(LOST))
-    parts[position] = Paragraph(LOST, "Resolution (rejected). What was proposed")
-    parts[position + 1] = Paragraph("Corrected on 1 May 2026.")
-    letterhead = get_letterhead(None)
-    data = to_docx.render(replace(outline, parts=tuple(parts)), letterhead)
-    signed = store_file(name="signed.docx", data=data, by=send_board.clerk)
-
-    minutes = sign_minutes(minutes=minutes, signed=signed, by=send_board.clerk)
-
-    assert get_differences(minutes, letterhead) == []

@@ -4,14 +4,12 @@ from dataclasses import replace
 
 import pytest
 
-from governance.core.files.actions import store_file
 from governance.core.ledger import chain
 from governance.meetings.actions import agenda, attendance, status
 from governance.meetings.minutes import minutes_text
-from governance.meetings.minutes.actions.minutes import confirm_minutes, sign_minutes, write_minutes
+from governance.meetings.minutes.actions.minutes import confirm_minutes, write_minutes
 from governance.meetings.minutes.actions.notes import build_html, correct_notes, write_notes
 from governance.meetings.minutes.exports import minutes as printed
-from governance.meetings.minutes.exports.signed_diff import get_differences
 from governance.meetings.minutes.imports.word_import import read_minutes
 from governance.models import Access, Attendance, Seat
 from signpost.exports import to_docx
@@ -138,16 +136,14 @@ def as_release_5(parts):
     return (*without_standing_lines(parts)[:-1], Heading("Verification"), checkpoint)
 
 
-@pytest.mark.parametrize(("edit", "differences"), [(as_printed, 0), (as_release_5, 0), (without_standing_lines, 2)])
-def test_a_word_copy_can_be_imported_and_compared(meeting, by, edit, differences):
-    minutes = write_notes(meeting=meeting, notes={}, by=by)
+@pytest.mark.parametrize("edit", [as_printed, as_release_5, without_standing_lines])
+def test_a_word_copy_can_be_imported(meeting, by, edit):
+    write_notes(meeting=meeting, notes={}, by=by)
     outline = printed.minutes(meeting)
     letterhead = Letterhead("York Council")
     data = to_docx.render(replace(outline, parts=edit(outline.parts)), letterhead)
 
     assert read_minutes(data, list(meeting.agenda), build_html(meeting, {})).notes == {}
-    minutes = sign_minutes(minutes=minutes, signed=store_file(name="signed.docx", data=data, by=by), by=by)
-    assert len(get_differences(minutes, letterhead)) == differences
 
 
 def test_the_clerk_is_told_of_an_empty_item_before_publishing(meeting, by):

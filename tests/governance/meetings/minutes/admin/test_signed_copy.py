@@ -1,19 +1,16 @@
-"""Signed minutes: comparing an amended Word file with the recorded text, and who may open it."""
+"""Signed minutes: who may open the file."""
 
 from hashlib import sha256
-from io import BytesIO
 
 import pytest
 from django.urls import reverse
-from docx import Document
-from docx.oxml import OxmlElement
 
 from governance.core.files import actions as file_actions
 from governance.core.files import storage
 from governance.meetings.actions import schedule, status
-from governance.meetings.exports import formatting
 from governance.meetings.minutes.actions import minutes as minutes_actions
 from tests.factories import governance as making
+from tests.factories.files import pdf
 from tests.factories.governance import recent_start_time
 from tests.governance.support import officers
 
@@ -24,82 +21,37 @@ pytestmark = pytest.mark.django_db
 def minutes(cast):
     meeting = schedule.schedule_meeting(body=cast.board, starts_at=recent_start_time(), in_the_past=True, by=cast.clerk)
     status.hold_meeting(meeting=meeting, by=cast.clerk)
-    return minutes_actions.write_minutes(
+    written = minutes_actions.write_minutes(
         meeting=meeting, text="# 1. Buses\nThe schools asked for more buses.", by=cast.clerk
     )
+    signed = file_actions.store_file(name="signed.pdf", data=pdf("Minutes"), by=cast.clerk)
+    return minutes_actions.sign_minutes(minutes=written, signed=signed, by=cast.clerk)
 
 
-def amended_in_word(clerk, minutes) -> bytes:
-    """Return the minutes with one word changed and one paragraph added as a tracked change."""
-    response = clerk.get(reverse("governance_admin:printed-file", args=[minutes.meeting_id, "minutes", "docx"]))
-    word = Document(BytesIO(response.content))
-    paragraph = next(each for each in word.paragraphs if "more buses" in each.text)
-    paragraph.runs[-1].text = paragraph.runs[-1].text.replace("schools", "parents")
-    tracked, inserted = OxmlElement("w:ins"), paragraph.insert_paragraph_before("").add_run("The chair agreed.")._r
-    inserted.addprevious(tracked)
-    tracked.append(inserted)
-    file = BytesIO()
-    word.save(file)
-    return file.getvalue()
+def get_file_url(minutes):
+    return reverse("governance_admin:record-file", args=["minutes", minutes.pk, "signed"])
 
 
-def sign(cast, minutes, data: bytes) -> None:
-    minutes_actions.sign_minutes(
-        minutes=minutes, signed=file_actions.store_file(name="signed.docx", data=data, by=cast.clerk), by=cast.clerk
-    )
+def test_signed_file_opens_as_it_was_stored(clerk, minutes):
+    opened = clerk.get(get_file_url(minutes))
+
+    assert sha256(b"".join(opened.streaming_content)).hexdigest() == minutes.signed.sha256
 
 
-def test_signed_word_file_is_compared_with_the_recorded_minutes(cast, clerk, minutes):
-    data = amended_in_word(clerk, minutes)
-    sign(cast, minutes, data)
+def test_missing_signed_file_returns_404(clerk, minutes):
+    storage.path(minutes.signed.sha256).unlink()
 
-    shown = clerk.get(reverse("governance_admin:minutes-signed", args=[minutes.pk])).content.decode()
-
-    assert "2 paragraphs differ." in shown
-    assert "<del>schools</del> <ins>parents</ins>" in shown
-    assert "<ins>The chair agreed.</ins>" in shown
-    opened = clerk.get(reverse("governance_admin:record-file", args=["minutes", minutes.pk, "signed"]))
-    assert b"".join(opened.streaming_content) == data
+    assert clerk.get(get_file_url(minutes)).status_code == 404
 
 
-def test_release_1_labels_in_signed_minutes_are_not_reported_as_amendments(cast, clerk, minutes):
-    word = Document(BytesIO(amended_in_word(clerk, minutes)))
-    next(each for each in word.paragraphs if each.text.startswith("Date and time")).runs[0].text = "When: "
-    file = BytesIO()
-    word.save(file)
-    sign(cast, minutes, file.getvalue())
-
-    assert b"2 paragraphs differ." in clerk.get(reverse("governance_admin:minutes-signed", args=[minutes.pk])).content
-
-
-@pytest.mark.parametrize(("printed", "differences"), [("2.30pm", 2), ("2.45pm", 3)])
-def test_former_time_style_is_not_reported_as_an_amendment(cast, clerk, minutes, monkeypatch, printed, differences):
-    monkeypatch.setattr(formatting, "format_time", lambda value: printed)
-    sign(cast, minutes, amended_in_word(clerk, minutes))
-    monkeypatch.setattr(formatting, "format_time", lambda value: "2:30pm")
-
-    shown = clerk.get(reverse("governance_admin:minutes-signed", args=[minutes.pk])).content.decode()
-
-    assert f"{differences} paragraphs differ." in shown
-
-
-def test_missing_signed_file_returns_404(cast, clerk, minutes):
-    data = amended_in_word(clerk, minutes)
-    sign(cast, minutes, data)
-    storage.path(sha256(data).hexdigest()).unlink()
-
-    assert clerk.get(reverse("governance_admin:minutes-signed", args=[minutes.pk])).status_code == 404
-
-
-def test_only_people_of_the_body_can_open_signed_minutes(cast, clerk, minutes):
-    sign(cast, minutes, amended_in_word(clerk, minutes))
+def test_only_people_of_the_body_can_open_signed_minutes(clerk, minutes):
     stranger = officers.signed_in(making.board("Schools Forum").clerk, role="Governance officer")
+    file_url = get_file_url(minutes)
 
-    for target, source in (
-        (["minutes-signed", minutes.pk], ["meeting", minutes.meeting_id]),
-        (["record-file", "minutes", minutes.pk, "signed"], ["record", "minutes", minutes.pk]),
+    assert stranger.get(file_url).status_code == 404
+    for page in (
+        reverse("governance_admin:meeting", args=[minutes.meeting_id]),
+        reverse("governance_admin:record", args=["minutes", minutes.pk]),
     ):
-        target_url, source_url = (reverse(f"governance_admin:{name}", args=args) for name, *args in (target, source))
-        assert stranger.get(target_url).status_code == 404
-        assert target_url in officers.text(clerk.get(source_url))
-        assert target_url not in officers.text(stranger.get(source_url))
+        assert file_url in officers.text(clerk.get(page))
+        assert file_url not in officers.text(stranger.get(page))
