@@ -94,3 +94,7 @@ def _get_parent(about: Model) -> Model | None:
 def get_item_url(item: AgendaItem) -> str:
     """Return the URL of the item's own screen."""
     return f"{reverse('governance_admin:meeting', args=[item.meeting_id])}?item={item.pk}"
+
+
+def get_correction_url(decision: Decision) -> str:
+    return reverse("governance_admin:act", args=["decision", decision.pk, "correct-record"])

@@ -89,9 +89,7 @@ EXCUSED = {
         "risks_admin:update",
     ),
     "It is an ActionView, so it has the guard, but the demo has no record that it can change.": (
-        "governance_admin:act decision edit",
         "governance_admin:act submission correct-recommendation",
-        "governance_admin:act condition re-record",
         "themes_admin:publish",
         "plan_admin:edit-item milestone",
         "plan_admin:correct-item measure",

@@ -36,6 +36,7 @@ _KEPT_FIELDS = (
     *("body", "agenda_item", "submission", "pin", "title", "source"),
     *("basis", "authorised_by", "authority", "decided_by", "quorum", "counted", "shortfalls"),
 )
+_IS_TEXT_CORRECTION = ErrorDetail("Correct the text from the document’s page.", code="concerns_other_decision")
 
 
 def correct_decision(
@@ -53,11 +54,18 @@ def correct_decision(
 
     `changes` are fields of `Resolution`, such as `outcome`, `wording` and `conditions`. The others keep their values.
     `title` and `published_on` are for a decision taken from a body's own record. `title`, `mandate` and `privacy` are
-    for an unconfirmed decision between meetings.
+    for an unconfirmed decision between meetings. The outcome `ENTERED_BY_MISTAKE` needs no other change, and
+    publishes `reason`.
     """
     with chain.write_transaction():
         decision = Decision.records.select_for_update().get(pk=decision.pk)
         raise_if_errors(validate_correct_decision(decision=decision, by=by) + corrections.validate_reason(reason))
+        if changes.get("outcome") == Outcome.ENTERED_BY_MISTAKE:
+            if is_replaceable(decision):
+                return delegated.void_decision(replaces=decision, reason=reason, by=by)
+            changes = _describe_mistake(decision, reason) | changes
+        if decision.is_text_correction:
+            raise_if_errors([_IS_TEXT_CORRECTION])
         resolution = replace(get_resolution(decision), correction_reason=reason.strip(), **changes)
         if decision.is_settled:
             correction = _record_correction(decision, resolution, replaces=None, title=title, by=by)
@@ -85,8 +93,10 @@ def validate_correct_decision(*, decision: Decision, by: Person) -> list[str]:
         return errors
     if decision.basis == Basis.IMPORTED:
         return [ErrorDetail("An imported decision is corrected against its source.", code="imported_decision")]
+    if decision.is_text_correction and not decision.is_settled:
+        return delegated.validate_void(replaces=decision, by=by)
     if get_unvoided(decision).original.is_text_correction:
-        return [ErrorDetail("Correct the text from the document’s page.", code="concerns_other_decision")]
+        return [_IS_TEXT_CORRECTION]
     if decision.is_settled:
         errors = _validate_not_redacted(decision) + _validate_recorder(decision, by)
         return errors + _validate_still_correctable(decision)
@@ -151,13 +161,32 @@ def list_outcomes(decision: Decision) -> list[Outcome]:
     # Attendance can still change while a decision is unconfirmed, so recording it checks the quorum again.
     quorum_met = original.quorum.get("met") if original.is_settled else None
     outcomes = approval_routes.list_outcomes(original.submission, quorum_met=quorum_met)
-    if original.is_settled and original.basis in OUTSIDE_A_MEETING:
+    if original.kind == Decision.Kind.RESOLUTION and original.basis in OUTSIDE_A_MEETING:
         outcomes.append(Outcome.ENTERED_BY_MISTAKE)
     return outcomes
 
 
 def find_unconfirmed_correction(decision: Decision) -> Decision | None:
     return decision.later.unconfirmed().filter(kind=Decision.Kind.CORRECTION).first()
+
+
+def is_replaceable(decision: Decision) -> bool:
+    """Return whether a correction takes the entry's place, so that any of its details can still change."""
+    return not (decision.is_settled or decision.is_direct_correction)
+
+
+def _describe_mistake(decision: Decision, reason: str) -> dict[str, Any]:
+    """Return the changes that leave a decision saying only that it was entered by mistake, and why."""
+    is_private = exempt_information.was_taken_in_private(decision)
+    return {
+        "wording": delegated.VOID_WORDING,
+        "public_wording": delegated.VOID_WORDING if is_private else "",
+        "reasons": reason.strip(),
+        "conditions": [],
+        "delegates": "",
+        "delegates_until": None,
+        "effective_on": None,
+    }
 
 
 def _copy_condition(condition: Condition) -> NewCondition:

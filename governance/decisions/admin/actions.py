@@ -2,22 +2,19 @@
 
 from typing import Any
 
-from governance.approvals.actions import historic
-from governance.decisions.actions import amend, confirm, correct, delegated, duty_overrides, publish, queries
-from governance.decisions.admin.correction_forms import CorrectDecisionForm
+from governance.decisions.actions import amend, confirm, delegated, duty_overrides, publish, queries
+from governance.decisions.admin.correction import CorrectDecisionView
 from governance.decisions.admin.external.forms import PublishForm
 from governance.decisions.admin.forms import (
     ApproveOverrideForm,
     BetweenMeetingsForm,
     ConfirmForm,
-    CorrectImportedDecisionForm,
     LinkForm,
     LockVersionForm,
     MakePublicForm,
     OverrideForm,
     ReplyForm,
     SheetForm,
-    VoidDecisionForm,
 )
 from governance.meetings.actions import private_session
 from governance.meetings.actions.base import run_elsewhere_error
@@ -25,7 +22,6 @@ from governance.rules import effective_dates
 from governance.rules.types import Formalities, Mandate, Privacy, Resolution, Votes, pop_fields
 from governance.states import ConditionState
 from governance.ui.buttons.base import Actions, RecordActionView
-from governance.ui.record_urls import get_detail_url
 
 
 class ConfirmDecisionView(RecordActionView):
@@ -36,17 +32,6 @@ class ConfirmDecisionView(RecordActionView):
     success_message = "Confirmed: {object}."
 
 
-class CorrectDecisionView(RecordActionView):
-    page_title = "Correct"
-    form_class = CorrectDecisionForm
-    action = staticmethod(correct.correct_decision)
-    validator = staticmethod(correct.validate_correct_decision)
-    success_message = "Correction saved."
-
-    def get_success_url(self) -> str:
-        return get_detail_url(self.result)
-
-
 class ReplyToQueriesView(RecordActionView):
     page_title = "Reply to query"
     button = "Send reply"
@@ -54,26 +39,6 @@ class ReplyToQueriesView(RecordActionView):
     action = staticmethod(queries.reply_to_queries)
     validator = staticmethod(queries.validate_reply)
     success_message = "Reply sent."
-
-
-class VoidDecisionView(RecordActionView):
-    page_title = "Void decision"
-    form_class = VoidDecisionForm
-    action = staticmethod(delegated.void_decision)
-    validator = staticmethod(delegated.validate_void)
-    subject = "replaces"
-    success_message = "Voided as entered by mistake: {object}."
-
-
-class CorrectImportedDecisionView(RecordActionView):
-    page_title = "Correct"
-    form_class = CorrectImportedDecisionForm
-    action = staticmethod(historic.correct_imported_decision)
-    validator = staticmethod(historic.validate_correct_imported_decision)
-    success_message = "Correction saved."
-
-    def get_success_url(self) -> str:
-        return get_detail_url(self.result)
 
 
 class PublishNoticeView(RecordActionView):
@@ -175,8 +140,6 @@ ACTIONS: Actions = {
         "confirm": ConfirmDecisionView,
         "correct-record": CorrectDecisionView,
         "reply": ReplyToQueriesView,
-        "void": VoidDecisionView,
-        "edit": CorrectImportedDecisionView,
         "publish": PublishNoticeView,
         "send-link": SendLinkView,
         "confirm-from-sheet": ConfirmAgainstSheetView,

@@ -31,9 +31,9 @@ from governance.models import (
 )
 from governance.models.decisions.decision import OUTSIDE_A_MEETING, Status
 from governance.rules import effective_dates, resolutions
-from governance.states import GRANTING, Outcome, SubmissionState
+from governance.states import GRANTING, SubmissionState
 from governance.ui.base import get_current_person
-from governance.ui.base_forms import BaseActionForm, BaseCorrectionForm, ReasonForm
+from governance.ui.base_forms import BaseActionForm, ReasonForm
 from governance.ui.fields import (
     OUTCOMES,
     DayInput,
@@ -281,32 +281,3 @@ class BetweenMeetingsForm(ConditionsMixin):
         recommendation = submission.recommendation if submission else ""
         resolution_wording.for_resolution(submission, recommendation).check(self)
         return self.cleaned_data
-
-
-class VoidDecisionForm(BaseActionForm):
-    reason = forms.CharField(
-        widget=textarea(3),
-        label="Reason",
-        help_text="This is shown with the decision. Do not include private information.",
-    )
-    intro = (
-        "Use this if the decision was never taken. Both entries stay in the audit trail. Once this is confirmed, the matter "
-        "returns to the board."
-    )
-
-
-class CorrectImportedDecisionForm(BaseCorrectionForm):
-    title = forms.CharField(max_length=255, label="Title")
-    outcome = forms.TypedChoiceField(choices=OUTCOMES, coerce=Outcome)
-    wording = forms.CharField(
-        required=False,
-        widget=textarea(4),
-        label="Wording of decision",
-        help_text="Copy it from the source, with any conditions.",
-    )
-    decided_on = forms.DateField(required=False, widget=DayInput(), label="Date of decision")
-    date_stated = forms.CharField(
-        max_length=50, required=False, label="Or the date as given in the source", help_text="For example: June 2024."
-    )
-    minute_number = forms.CharField(max_length=20, required=False, label="Minute number")
-    source = forms.CharField(max_length=300, help_text="The title or URL of the source document.")

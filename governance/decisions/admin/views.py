@@ -12,7 +12,6 @@ from governance.core.permissions import cache_lookups, validate_clerk
 from governance.core.redaction.permissions import redactor_for
 from governance.decisions import follow_up, sign_off
 from governance.decisions.actions import correct
-from governance.decisions.admin.correction_urls import offer_correction
 from governance.decisions.forms import Entry, SignOffForm
 from governance.documents import approval_status
 from governance.models import Condition, Decision, Person
@@ -85,9 +84,7 @@ def _list_answers(entry: Entry, by: Person | None) -> list[AvailableAction]:
     reply = registry.get_available("decision", decision, by, names=["reply"]) if entry.is_with_clerk else []
     if not reply:
         return []
-    answers = offer_correction(decision, by)
-    if not decision.is_text_correction:  # voiding is already its only correction
-        answers += registry.get_available("decision", decision, by, names=["void"])
+    answers = registry.get_available("decision", decision, by, names=["correct-record"])
     if decision.agenda_item:
         answers.append(AvailableAction("Open agenda item", [], get_detail_url(decision.agenda_item)))
     return answers + reply

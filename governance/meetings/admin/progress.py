@@ -10,7 +10,6 @@ from django.utils import timezone
 
 from governance.core.permissions import validate_clerk
 from governance.decisions import sign_off
-from governance.decisions.admin.correction_urls import get_correction_url
 from governance.meetings.actions import papers
 from governance.meetings.admin.agenda.panel import get_current_decisions
 from governance.meetings.minutes import previous_minutes
@@ -20,7 +19,7 @@ from governance.rules import attendance as attendance_rules
 from governance.rules import exempt_information
 from governance.states import HAS_MET, TO_COME, MeetingState
 from governance.ui.meeting_steps import Step, get_step_url
-from governance.ui.record_urls import get_item_url
+from governance.ui.record_urls import get_correction_url, get_item_url
 
 
 @dataclass(frozen=True)

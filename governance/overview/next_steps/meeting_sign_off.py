@@ -11,14 +11,13 @@ from django.utils import timezone
 from governance.core import permissions
 from governance.decisions import attendance_changes, mandates, sign_off
 from governance.decisions.actions import confirm
-from governance.decisions.admin.correction_urls import get_correction_url
 from governance.decisions.selectors import CONFIRM_WITHIN
 from governance.models import Decision, Person, Terms
 from governance.models.hiding.reader import unredacted
 from governance.overview.next_steps.jobs import Job
 from governance.overview.next_steps.meeting_step import MeetingStep, Role, get_ids, list_clerks
 from governance.ui.meeting_steps import Step as Tab
-from governance.ui.record_urls import get_detail_url, get_item_url
+from governance.ui.record_urls import get_correction_url, get_detail_url, get_item_url
 from signpost.caching.lookups import cache_until_changed
 from signpost.home.tasks import Group
 

@@ -219,11 +219,12 @@ def test_queried_correction_stored_as_a_decision_is_voided_and_sent_again(
     stored = store_as_decision(send_board, wellbeing, edition, approved)
     queries.query_decisions(texts={stored: "It should be a question."}, by=wellbeing.chair)
     clerk = signed_in(wellbeing.clerk, "Governance officer")
-    void_url = reverse("governance_admin:act", args=["decision", stored.pk, "void"])
+    void_url = reverse("governance_admin:act", args=["decision", stored.pk, "correct-record"])
 
     assert clerk.get(reverse("governance_admin:decision-confirm", args=[stored.pk])).text.count(void_url) == 1
 
-    clerk.post(void_url, {"reason": "The chair queried it."})
+    assert clerk.post(void_url, {"reason": "The chair queried it."}).context["form"].has_error("outcome", "required")
+    clerk.post(void_url, {"outcome": "entered_by_mistake", "reason": "The chair queried it."})
     making.settle(wellbeing, Decision.records.get(replaces=stored))
     accept(send(send_board, edition, "Every child is heard?"), send_board.clerk)
 

@@ -19,7 +19,7 @@ from governance.meetings.actions import papers, status
 from governance.meetings.actions.external import send_to_board
 from governance.meetings.minutes.actions import minutes
 from governance.meetings.minutes.exports import minutes as minutes_export
-from governance.models import Body, DateCorrection, Decision, LegalKind, Meeting, Submission
+from governance.models import Body, DateCorrection, Decision, LegalKind, Meeting, Seat, Submission
 from governance.rules import effective_dates
 from governance.rules.notice_periods import call_in_window
 from governance.rules.types import Resolution
@@ -245,3 +245,16 @@ def test_form_shows_the_effect_before_saving(send_board, edition, decision):
     assert chain.head() == head
     client.post(url, data | {"reviewed": form.cleaned_data["starts_at"].isoformat()})
     assert Decision.records.get().decided_on == day
+
+
+def test_form_warns_if_other_terms_or_members_applied_on_the_new_date(send_board):
+    item = making.item(send_board, days_ago=5)
+    making.attend(item, send_board.clerk, making.member(send_board.body, Seat.COUNCILLOR, "Ada Moss"))
+    client = officers.signed_in(send_board.clerk, role="Governance officer")
+    url = reverse("governance_admin:act", args=["meeting", item.meeting_id, "edit"])
+    before_the_board = making.LONG_AGO - timedelta(days=1)
+
+    page = client.post(url, {"day": before_the_board, "begins": "10:00", "reason": "Wrong year."}).text
+
+    assert "Decisions keep the quorum that was recorded." in page
+    assert "was not a member on that date." in page

@@ -9,7 +9,7 @@ from django.urls import reverse
 from governance.audit import integrity
 from governance.decisions import sign_off
 from governance.decisions.actions import ask_chair, confirm, correct, queries
-from governance.decisions.admin.correction_forms import CorrectDecisionForm
+from governance.decisions.admin.correction import CorrectDecisionForm
 from governance.meetings.actions import agenda, private_session, schedule, status
 from governance.models import Access, Decision, DecisionQuery, LedgerPayload, Terms
 from governance.states import Outcome

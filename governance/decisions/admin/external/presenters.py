@@ -26,9 +26,7 @@ def get_meeting_context(request: HttpRequest, meeting: Meeting, by: Person | Non
         decision = decisions.get(item.pk)
         correct = {"title": action_registry.get_available("item", item, by, names=("correct-title",))}
         if decision:
-            correct["decision"] = action_registry.get_available(
-                "decision", decision, by, names=("correct-record", "edit")
-            )
+            correct["decision"] = action_registry.get_available("decision", decision, by, names=("correct-record",))
         items.append((item, decision, correct, _get_item_actions(item, by), follow_ups))
     return {
         "meeting": meeting,

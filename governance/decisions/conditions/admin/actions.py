@@ -10,7 +10,6 @@ from governance.decisions.conditions.actions import discharge, list_on_agenda
 from governance.decisions.conditions.admin.forms import (
     DischargeForm,
     ListConditionForm,
-    RerecordDischargeForm,
     ReviewChangesForm,
 )
 from governance.decisions.conditions.delegates import actions as delegate_actions
@@ -71,23 +70,10 @@ class DischargeConditionView(RecordActionView):
         return get_detail_url(self.result)
 
 
-class RerecordDischargeView(RecordActionView):
-    page_title = "Correct"
-    form_class = RerecordDischargeForm
-    action = staticmethod(discharge.rerecord_discharge)
-    validator = staticmethod(discharge.validate_rerecord_discharge)
-    success_message = "Correction saved."
-
-    def run(self, **values: Any) -> Any:
-        outcome = values.pop("is_met")
-        return super().run(outcome=outcome, **values)
-
-
 ACTIONS: Actions = {
     "condition": {
         "list": ListConditionView,
         "review": ReviewChangesView,
         "discharge": DischargeConditionView,
-        "re-record": RerecordDischargeView,
     }
 }

@@ -14,7 +14,7 @@ from governance.models import Condition, Decision, Person
 from governance.rules import attendance
 from governance.states import GRANTING
 from governance.ui.base import get_blocking_errors
-from governance.ui.record_urls import get_item_url
+from governance.ui.record_urls import get_correction_url, get_item_url
 from signpost.dates import format_date
 
 
@@ -67,7 +67,7 @@ def _get_confirmation_step(condition: Condition, discharge: Decision, by: Person
         url = reverse("governance_admin:decision-confirm", args=[discharge.pk])
     elif not get_blocking_errors(conditions.validate_rerecord_discharge, condition=condition, by=by):
         label = "Correct"
-        url = reverse("governance_admin:act", args=["condition", condition.pk, "re-record"])
+        url = get_correction_url(discharge)
     else:
         label = "View decision"
         url = reverse("governance_admin:decision", args=[discharge.pk])

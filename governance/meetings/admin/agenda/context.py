@@ -9,7 +9,6 @@ from wagtail.admin import messages
 
 from governance.core import permissions
 from governance.core.permissions import validate_clerk
-from governance.decisions.admin.correction_urls import offer_correction
 from governance.decisions.admin.decision_forms import ItemForms
 from governance.meetings import papers
 from governance.meetings.actions import agenda as agenda_actions
@@ -29,7 +28,7 @@ from governance.models import (
     Person,
 )
 from governance.states import HAS_MET, MeetingState
-from governance.ui.base import AvailableAction, get_current_person, render_admin
+from governance.ui.base import get_current_person, render_admin
 from governance.ui.buttons import registry as action_registry
 from governance.ui.meeting_steps import Step, get_step_url
 
@@ -46,7 +45,7 @@ _OTHER_ITEM_ACTIONS = (
     "amend",
     "override",
 )
-_DECISION_ACTIONS = ("publish", "send-link", "confirm-from-sheet")
+_DECISION_ACTIONS = ("publish", "send-link", "confirm-from-sheet", "correct-record")
 
 
 @permissions.cache_lookups()
@@ -124,13 +123,8 @@ def _item_actions(item: AgendaItem, by: Person | None, decision: Decision | None
         outstanding=action_registry.get_available("item", item, by, names=_OUTSTANDING_ITEM_ACTIONS),
         elsewhere=action_registry.get_available("item", item, by, names=_OTHER_ITEM_ACTIONS),
         to_take_off=_removal_guidance(item, by, decision),
-        after=_decision_actions(decision, by) if decision else (),
+        after=action_registry.get_available("decision", decision, by, names=_DECISION_ACTIONS) if decision else (),
     )
-
-
-def _decision_actions(decision: Decision, by: Person | None) -> list[AvailableAction]:
-    actions = action_registry.get_available("decision", decision, by, names=_DECISION_ACTIONS)
-    return actions + offer_correction(decision, by)
 
 
 def _removal_guidance(item: AgendaItem, by: Person | None, decision: Decision | None) -> list[str]:

@@ -68,10 +68,14 @@ def _decisions(facts: EditionFacts) -> dict[str, Any]:
     current = Condition.objects.filter(decision__in=decisions.latest_versions())
     conditions = []
     for condition in current.select_related("decision__body", "owner").order_by("due_on", "pk"):
-        names = ["re-record"]
+        actions = []
         if condition.state == ConditionState.OPEN:
-            names = ["list", "review", "discharge", *names]
-        conditions.append((condition, action_registry.get_available("condition", condition, facts.by, names=names)))
+            actions = action_registry.get_available(
+                "condition", condition, facts.by, names=["list", "review", "discharge"]
+            )
+            if pending := condition.discharge:
+                actions += action_registry.get_available("decision", pending, facts.by, names=["correct-record"])
+        conditions.append((condition, actions))
     listed = decisions.select_related("body", "confirmation", "replaced_by")
     return {"decisions": listed.order_by("recorded_at", "pk"), "conditions": conditions}
 

@@ -5,7 +5,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.decisions.actions import delegated
-from governance.decisions.admin.correction_forms import CorrectDecisionForm
+from governance.decisions.admin.correction import CorrectDecisionForm
 from governance.decisions.admin.decision_forms import DecisionForm
 from governance.models import AgendaItem, Basis, Decision
 from governance.rules.types import Mandate, Resolution

@@ -174,7 +174,7 @@ def test_sign_off_of_a_condition_follows_the_attendance():
 
     scene.save_apologies(1)
 
-    assert action_url("condition", condition, "re-record") in scene.clerk.get(get_item_url(scene.item)).text
+    assert action_url("decision", scene.current, "correct-record") in scene.clerk.get(get_item_url(scene.item)).text
     making.settle(scene.board, scene.current)
     condition.refresh_from_db()
     assert condition.state == ConditionState.MET
@@ -257,7 +257,13 @@ def test_correct_reinstates_a_decision_between_meetings_with_new_details():
     private = {"access": "not_for_publication", "closed_reason": "It names a child."}
 
     scene.correct(
-        voided, title="A loan", clause="Part 4", public_title="A payment", public_wording="Agreed.", **private
+        voided,
+        outcome="approved",
+        title="A loan",
+        clause="Part 4",
+        public_title="A payment",
+        public_wording="Agreed.",
+        **private,
     )
 
     new = Decision.records.get(replaces=voided)

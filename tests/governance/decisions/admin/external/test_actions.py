@@ -11,7 +11,7 @@ from governance.approvals.actions import submit
 from governance.audit import integrity
 from governance.bodies.actions import appointments
 from governance.decisions.actions import correct, external
-from governance.decisions.admin.correction_forms import CorrectDecisionForm
+from governance.decisions.admin.correction import CorrectDecisionForm
 from governance.decisions.conditions.actions import discharge as condition_actions
 from governance.decisions.conditions.actions import send_changes
 from governance.documents import amendments, approval_status

@@ -7,7 +7,7 @@ from django.utils import timezone
 from governance.bodies.actions import appointments, terms
 from governance.decisions import follow_up
 from governance.decisions.actions import correct
-from governance.decisions.admin.correction_forms import CorrectDecisionForm
+from governance.decisions.admin.correction import CorrectDecisionForm
 from governance.meetings.imports.actions import import_meeting
 from governance.models import Body, CallIn, LegalKind, Post
 from governance.scrutiny.actions import questions, recommendations

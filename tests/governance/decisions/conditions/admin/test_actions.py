@@ -65,12 +65,12 @@ def test_a_condition_is_discharged(send_board, wellbeing, edition, submission, b
         decided_on=today(),
     )
     recorded = Decision.records.get(kind=Decision.Kind.DISCHARGE)
-    assert "A letter." in officers.text(board_clerk.get(action_url("condition", owed, "re-record")))
+    assert "A letter." in officers.text(board_clerk.get(action_url("decision", recorded, "correct-record")))
     submit_action(
         board_clerk,
-        "condition",
-        owed,
-        "re-record",
+        "decision",
+        recorded,
+        "correct-record",
         is_met=Outcome.APPROVED,
         wording="Met, by the letter of 3 March.",
         evidence="The letter of 3 March.",

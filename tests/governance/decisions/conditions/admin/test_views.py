@@ -20,6 +20,7 @@ from governance.documents import draft_diff
 from governance.models import Condition, Decision, Post
 from governance.plan.actions import content
 from governance.states import ConditionState, Outcome
+from governance.ui.record_urls import get_correction_url
 from signpost.dates import format_date
 from tests.factories import governance as making
 from tests.governance.support import approval_rounds, officers, plans, todo
@@ -134,7 +135,7 @@ def test_a_signer_who_is_not_satisfied_returns_the_task_to_the_lead(
     write(cast, edition, f"<p>{CHANGED}</p>")
     send_changes.send_for_sign_off(decision=decision, by=cast.lead)
     clerk.post(sign_off_url(decision), sign_off_data(cast, clerk, sign_off_url(decision)))
-    again = sign_off_url(decision, "re-record")
+    again = get_correction_url(decision.conditions.get().discharge)
 
     form = clerk.post(again, sign_off_data(cast, clerk, again, is_met="rejected")).context["form"]
     assert form.has_error("wording", "wording_contradicts_outcome")

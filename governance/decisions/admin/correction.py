@@ -1,4 +1,4 @@
-"""The form behind a decision's Correct button."""
+"""The screen behind a decision's one Correct button."""
 
 from copy import deepcopy
 from dataclasses import replace
@@ -8,6 +8,7 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
+from governance.approvals.actions import historic
 from governance.decisions import attendance_changes, selectors, shortfalls, sign_off
 from governance.decisions.actions import correct, recount
 from governance.decisions.admin import resolution_wording
@@ -21,18 +22,23 @@ from governance.decisions.admin.decision_forms import (
 )
 from governance.decisions.admin.external.forms import build_publication_field
 from governance.decisions.admin.forms import BetweenMeetingsForm, QueriesMixin
-from governance.models import Basis, Decision, PlannedDecision
+from governance.decisions.conditions.actions import discharge
+from governance.decisions.conditions.admin.forms import RerecordDischargeForm
+from governance.models import Basis, Condition, Decision, PlannedDecision
 from governance.rules import approval_routes, attendance, effective_dates, exempt_information, resolutions
 from governance.rules.types import NewCondition, Resolution, pop_fields
 from governance.states import CONDITIONAL, RESOLVABLE, ConditionState, Outcome
-from governance.ui.base_forms import BaseCorrectionForm, Fold
-from governance.ui.fields import DayInput, set_choices, set_queryset
+from governance.ui.base_forms import BaseActionForm, BaseCorrectionForm, Fold
+from governance.ui.buttons.base import RecordActionView
+from governance.ui.fields import OUTCOMES, DayInput, set_choices, set_queryset, textarea
+from governance.ui.record_urls import get_detail_url
 
 _VOTE_FIELDS = ("votes_for", "votes_against", "abstentions")
 _RECORDING_FIELDS = DecisionForm.base_fields | VotesForm.base_fields | FormalitiesForm.base_fields
+_RECORDING_FIELDS["decided_on"] = BetweenMeetingsForm.base_fields["decided_on"]
 # The fields in the form's collapsed sections. They can change until the decision is confirmed.
 SECTIONS = {
-    "Subject, date and decision-maker": ("title", "decided_on", "basis", "decided_by", "authorised_by", "clause"),
+    "Subject and decision-maker": ("title", "basis", "decided_by", "authorised_by", "clause"),
     "Voting": tuple(VotesForm.base_fields),
     "Executive decision": tuple(FormalitiesForm.base_fields),
     "Public or exempt": ("access", "exempt_paragraph", "closed_reason", "public_title", "public_wording"),
@@ -40,6 +46,8 @@ SECTIONS = {
     "Earlier decision": ("kind", "concerns"),
     "Alternatives and other details": ("alternatives", "minute_number", "effective_on", "amended", "shortfall_reason"),
 }
+_MISTAKE = Outcome.ENTERED_BY_MISTAKE
+_REASON_IS_SHOWN = "If it was entered by mistake, your reason is published with it, so leave out private information."
 
 
 class CorrectDecisionForm(QueriesMixin, ConditionsMixin, BaseCorrectionForm):
@@ -47,37 +55,41 @@ class CorrectDecisionForm(QueriesMixin, ConditionsMixin, BaseCorrectionForm):
 
     intro_template = "governance/admin/decisions/_correction_intro.html"
 
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if _MISTAKE in self.outcomes:
+            self.fields["outcome"].help_text = f"If the decision was never taken, choose “{_MISTAKE.label}”."
+            self.fields["reason"].help_text += f" {_REASON_IS_SHOWN}"
+
     def configure(self, about: Decision) -> None:
         self.recorded = correct.get_resolution(about)
-        # Correcting a voided decision reinstates it, so start from its original values.
+        # Giving a voided decision an outcome reinstates it, so start from its original values.
         self.source = correct.get_unvoided(about)
-        if about.agenda_item_id is None and about.original.is_settled:
-            self.fields["decided_on"] = forms.DateField(widget=DayInput(), label="Date of decision")
-            self.initial["decided_on"] = about.decided_on
         for name in _list_field_names(about):
             self.fields[name] = deepcopy(_RECORDING_FIELDS[name])
             self.initial[name] = getattr(self.source, name, None)
+        self.initial["outcome"] = about.outcome
         if about.agenda_item and "public_wording" in self.fields and sign_off.lacks_public_summary(about):
             # Only for display, so that accepting the suggestion counts as a change.
             shown = self.source.public_wording if self.is_bound else about.agenda_item.public_summary
             self.suggest("public_wording", shown)
         self.fields["reasons"].label = "Reasons for the decision"
         self.fields["reasons"].help_text = "These are part of the decision. Remove any that no longer fit the outcome."
-        outcomes = correct.list_outcomes(about)
-        set_choices(self, "outcome", [(outcome.value, _get_label(about, outcome)) for outcome in outcomes])
+        self.outcomes = correct.list_outcomes(about)
+        set_choices(self, "outcome", [(outcome.value, _get_label(about, outcome)) for outcome in self.outcomes])
         if "planned" in self.fields:
             set_queryset(self, "planned", about.body.planned_decisions.filter(state=PlannedDecision.State.PLANNED))
         if about.is_external:
             self._add_external_fields(about)
         self.folded: set[str] = set()
-        if _is_replaceable(about):
+        if correct.is_replaceable(about):
             self._add_details()
         self.suggestions = _get_suggestions(self.source)
         self.suggestions.attach(self)
         self.conditions = ConditionFormSet(
             self.data,
             prefix="condition",
-            more=3 if CONDITIONAL.intersection(outcomes) else 0,
+            more=3 if CONDITIONAL.intersection(self.outcomes) else 0,
             initial=get_conditions_initial(self.source),
             form_kwargs={"has_text": about.submission_id is not None},
         )
@@ -140,22 +152,25 @@ class CorrectDecisionForm(QueriesMixin, ConditionsMixin, BaseCorrectionForm):
         if self.rescinds_corrected:
             sentences.append("The decision that this rescinds has been corrected. Save to refer to the new record.")
         if self.about.is_mistake:
-            sentences.append("This decision was voided. Saving a correction reinstates it.")
+            sentences.append("This decision is marked as entered by mistake. To reinstate it, choose its outcome.")
         if selectors.is_redacted(self.source):
             sentences.append("Remove any text that has been withheld from this record before you save.")
         return " ".join(sentences)
 
+    @property
+    def is_mistake(self) -> bool:
+        return self["outcome"].value() == _MISTAKE
+
     def has_correction(self) -> bool:
-        if (
-            self.about.is_mistake
-            or self.attendance_change
-            or self.rescinds_corrected
-            or self._have_shortfalls_changed()
-        ):
+        if self.is_mistake:
+            return "outcome" in self.changed_data
+        if self.attendance_change or self.rescinds_corrected or self._have_shortfalls_changed():
             return True
         return super().has_correction() or self._have_conditions_changed()
 
     def clean(self) -> dict[str, Any]:
+        if self.is_mistake:
+            return self._clean_mistake()
         super().clean()
         self.suggestions.check(self)
         resolution_wording.check_public_summary(self, self.source)
@@ -172,6 +187,14 @@ class CorrectDecisionForm(QueriesMixin, ConditionsMixin, BaseCorrectionForm):
         data["privacy"] = _move_into(correct.get_privacy(self.about), data)
         return data
 
+    def _clean_mistake(self) -> dict[str, Any]:
+        """Ignore the conditions and every field but the outcome and reason, since the page hides them."""
+        BaseCorrectionForm.clean(self)
+        for name in self.fields.keys() - {"outcome", "reason"}:
+            self.errors.pop(name, None)
+            self.cleaned_data.pop(name, None)
+        return self.cleaned_data
+
     def clean_kind(self) -> Decision.Kind:
         return Decision.Kind(self.cleaned_data["kind"] or self.recorded.kind)
 
@@ -180,7 +203,7 @@ class CorrectDecisionForm(QueriesMixin, ConditionsMixin, BaseCorrectionForm):
 
     def _have_shortfalls_changed(self) -> bool:
         decision = self.about
-        if not _is_replaceable(decision):
+        if not correct.is_replaceable(decision):
             return False
         if decision.agenda_item:
             found = shortfalls.find_for_item(decision.agenda_item)
@@ -200,8 +223,75 @@ class CorrectDecisionForm(QueriesMixin, ConditionsMixin, BaseCorrectionForm):
         return [row.condition for row in rows]
 
 
-def _is_replaceable(decision: Decision) -> bool:
-    return not (decision.is_settled or decision.is_direct_correction)
+class CorrectImportedDecisionForm(BaseCorrectionForm):
+    title = forms.CharField(max_length=255, label="Title")
+    outcome = forms.TypedChoiceField(choices=OUTCOMES, coerce=Outcome)
+    wording = forms.CharField(
+        required=False,
+        widget=textarea(4),
+        label="Wording of decision",
+        help_text="Copy it from the source, with any conditions.",
+    )
+    decided_on = forms.DateField(required=False, widget=DayInput(), label="Date of decision")
+    date_stated = forms.CharField(
+        max_length=50, required=False, label="Or the date as given in the source", help_text="For example: June 2024."
+    )
+    minute_number = forms.CharField(max_length=20, required=False, label="Minute number")
+    source = forms.CharField(max_length=300, help_text="The title or URL of the source document.")
+
+
+class CorrectTextCorrectionForm(BaseCorrectionForm):
+    """Take back an unconfirmed correction of an approved text that is stored as a decision."""
+
+    intro = f"To change this correction, mark it as entered by mistake, and the lead officer can send it again. {_REASON_IS_SHOWN}"
+    outcome = forms.ChoiceField(choices=[("", "Choose"), (_MISTAKE.value, _MISTAKE.label)])
+
+
+class CorrectDecisionView(RecordActionView):
+    """An imported decision and a condition's unconfirmed sign-off are corrected on the fields that they came from."""
+
+    page_title = "Correct"
+    button = BaseCorrectionForm.button
+    success_message = "Correction saved."
+
+    @cached_property
+    def condition(self) -> Condition | None:
+        """The condition that the decision signs off, until that is confirmed."""
+        if self.object.kind != Decision.Kind.DISCHARGE or self.object.is_settled:
+            return None
+        return Condition.objects.filter(discharge=self.object).first()
+
+    def get_blocking_errors(self) -> list[str]:
+        if self.condition:
+            return discharge.validate_rerecord_discharge(condition=self.condition, by=self.by)
+        if self.object.basis == Basis.IMPORTED:
+            return historic.validate_correct_imported_decision(decision=self.object, by=self.by)
+        return correct.validate_correct_decision(decision=self.object, by=self.by)
+
+    def get_form_class(self) -> type[BaseActionForm]:
+        if self.condition:
+            return RerecordDischargeForm
+        if self.object.basis == Basis.IMPORTED:
+            return CorrectImportedDecisionForm
+        return CorrectTextCorrectionForm if self.object.is_text_correction else CorrectDecisionForm
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"about": self.condition or self.object}
+
+    def get_also_shown(self) -> dict[str, Any]:
+        """These can change without a new entry for the decision, and they alter what a correction does."""
+        return {"confirmation": self.object.is_settled, "conditions": self.condition or self.object.conditions.all()}
+
+    def run(self, **values: Any) -> Decision:
+        if self.condition:
+            outcome = values.pop("is_met")
+            return discharge.rerecord_discharge(condition=self.condition, outcome=outcome, by=self.by, **values)
+        if self.object.basis == Basis.IMPORTED:
+            return historic.correct_imported_decision(decision=self.object, by=self.by, **values)
+        return correct.correct_decision(decision=self.object, by=self.by, **values)
+
+    def get_success_url(self) -> str:
+        return get_detail_url(self.result)
 
 
 def _move_into(part: Any, data: dict[str, Any]) -> Any:
@@ -213,10 +303,12 @@ def _list_field_names(decision: Decision) -> list[str]:
     names = ["outcome", "wording"]
     if exempt_information.was_taken_in_private(decision):
         names.append("public_wording")
+    if decision.agenda_item_id is None:
+        names.append("decided_on")
     names.append("reasons")
     if approval_routes.is_undecided(decision) and decision.body.planned_decisions.exists():
         names.append("planned")
-    if _is_replaceable(decision):
+    if correct.is_replaceable(decision):
         return names
     names += [name for name in ("alternatives", "minute_number", "effective_on") if getattr(decision, name)]
     if decision.delegates:
