@@ -28,7 +28,7 @@ from governance.models import Basis, Condition, Decision, PlannedDecision
 from governance.rules import approval_routes, attendance, effective_dates, exempt_information, resolutions
 from governance.rules.types import NewCondition, Resolution, pop_fields
 from governance.states import CONDITIONAL, RESOLVABLE, ConditionState, Outcome
-from governance.ui.base_forms import BaseActionForm, BaseCorrectionForm, Fold
+from governance.ui.base_forms import OLD_WORDING_STAYS, BaseActionForm, BaseCorrectionForm, Fold
 from governance.ui.buttons.base import RecordActionView
 from governance.ui.fields import OUTCOMES, DayInput, set_choices, set_queryset, textarea
 from governance.ui.record_urls import get_detail_url
@@ -47,7 +47,7 @@ SECTIONS = {
     "Alternatives and other details": ("alternatives", "minute_number", "effective_on", "amended", "shortfall_reason"),
 }
 _MISTAKE = Outcome.ENTERED_BY_MISTAKE
-_REASON_IS_SHOWN = "If it was entered by mistake, your reason is published with it, so leave out private information."
+_REASON_IS_SHOWN = "For “Entered by mistake”, your reason is published, so leave out private information."
 
 
 class CorrectDecisionForm(QueriesMixin, ConditionsMixin, BaseCorrectionForm):
@@ -59,7 +59,7 @@ class CorrectDecisionForm(QueriesMixin, ConditionsMixin, BaseCorrectionForm):
         super().__init__(*args, **kwargs)
         if _MISTAKE in self.outcomes:
             self.fields["outcome"].help_text = f"If the decision was never taken, choose “{_MISTAKE.label}”."
-            self.fields["reason"].help_text += f" {_REASON_IS_SHOWN}"
+            self.fields["reason"].help_text = f"{_REASON_IS_SHOWN} {OLD_WORDING_STAYS}"
 
     def configure(self, about: Decision) -> None:
         self.recorded = correct.get_resolution(about)
@@ -260,6 +260,9 @@ class CorrectDecisionView(RecordActionView):
         if self.object.kind != Decision.Kind.DISCHARGE or self.object.is_settled:
             return None
         return Condition.objects.filter(discharge=self.object).first()
+
+    def get_page_title(self) -> str:
+        return "Correct decision"
 
     def get_blocking_errors(self) -> list[str]:
         if self.condition:
