@@ -2,7 +2,7 @@
 
 Only a decision can authorise an amendment: the body changed the wording at its meeting, allowed a minor change, set
 a condition that the amendment meets, or delegated a clerical correction. Later bodies must have seen the amended
-text. The one exception is a correction after approval, which a second officer accepts (see `corrections.approved_text`).
+text. The one exception is a correction after approval, which a second officer accepts (see `approvals.text_corrections`).
 """
 
 from collections.abc import Iterator

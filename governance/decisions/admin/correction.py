@@ -283,7 +283,11 @@ class CorrectDecisionView(RecordActionView):
 
     def get_also_shown(self) -> dict[str, Any]:
         """These can change without a new entry for the decision, and they alter what a correction does."""
-        return {"confirmation": self.object.is_settled, "conditions": self.condition or self.object.conditions.all()}
+        return {
+            "date of decision": self.object.decided_on,
+            "confirmation": self.object.is_settled,
+            "conditions": self.condition or self.object.conditions.all(),
+        }
 
     def run(self, **values: Any) -> Decision:
         if self.condition:
