@@ -50,9 +50,17 @@ from governance.models.delivery.evidence import (
     NationalDocument,
 )
 from governance.models.delivery.indicators import Indicator, Reading
-from governance.models.delivery.outturn import Outturn
-from governance.models.delivery.plan import Ambition, Measure, Milestone, PlanAction, PlanYear, Priority, ProgressUpdate
-from governance.models.delivery.plan_amendments import PlanAmendment
+from governance.models.delivery.plan import (
+    Ambition,
+    Measure,
+    Milestone,
+    Outturn,
+    PlanAction,
+    PlanAmendment,
+    PlanYear,
+    Priority,
+    ProgressUpdate,
+)
 from governance.models.delivery.reports import BoardReport, ReportParagraph
 from governance.models.delivery.risks import Risk, RoundRisks
 from governance.models.delivery.rounds import ReportingRound, RoundFigures
@@ -61,8 +69,7 @@ from governance.models.delivery.submitted_updates import ReportingLink, Submitte
 from governance.models.documents import Document, Edition, Passage, PriorApproval, Route, RouteStage
 from governance.models.files import KeptFile
 from governance.models.ledger import LedgerEntry, LedgerPayload
-from governance.models.meetings import AgendaItem, Apology, Attendance, Interest, Meeting, Minutes, Paper
-from governance.models.packs import PackLayout
+from governance.models.meetings import AgendaItem, Apology, Attendance, Interest, Meeting, Minutes, PackLayout, Paper
 from governance.models.paper_sources import PaperSource
 from governance.models.snapshots import Pin, PinAuthor, PinnedFile, StoredPriority, TextCorrection
 from governance.models.submissions import CLOSED, OPEN_STATES, Access, Appendix, Basis, CoverNote, Submission

@@ -1,4 +1,4 @@
-"""Meetings, attendance, agenda items, interests, papers and minutes."""
+"""Meetings, attendance, agenda items, interests, papers, packs and minutes."""
 
 import re
 from datetime import time, timedelta
@@ -52,7 +52,7 @@ class Meeting(Ledgered):
     # The meeting's ID (MId) in Modern.gov, and the URL of its official record.
     modern_gov_id = models.PositiveIntegerField(null=True, blank=True)
     official_record_url = models.URLField("official record URL", blank=True)
-    # Set when the papers are first published. An agenda from release 6 or earlier keeps its layout, without responses.
+    # Set when the papers are first published. An agenda that was published without responses keeps that layout.
     agenda_has_responses = models.BooleanField(default=False, editable=False)
     papers_published_at = models.DateTimeField(null=True, blank=True)
     short_notice_reason = models.TextField(
@@ -454,3 +454,18 @@ class Minutes(Ledgered):
 
     def __str__(self) -> str:
         return f"Minutes of {self.meeting}"
+
+
+class PackLayout(models.Model):
+    """The pages that each section of a pack had when first published. Later builds keep to them."""
+
+    meeting = models.ForeignKey(Meeting, on_delete=models.PROTECT, related_name="+")
+    volume = models.SlugField()
+    # Pairs of a section's key and its number of pages, in page order. They hold no text, so need no redaction.
+    sections = models.JSONField(default=list)
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["meeting", "volume"], name="pack_layout_once")]
+
+    def __str__(self) -> str:
+        return f"Page numbers of {self.volume} for meeting {self.meeting_id}"

@@ -91,7 +91,7 @@ class MeetingAction(Ledgered):
     received_on = models.DateField(null=True, blank=True)
     answered_on = models.DateField("response date", null=True, blank=True)
     answer = models.TextField("response", blank=True, help_text="The exact wording of the response.")
-    # Only a response to a recommendation has one, and those from earlier releases do not.
+    # Only a response to a recommendation has one, and a response that was recorded as text alone does not.
     outcome = models.CharField(max_length=20, choices=Outcome, blank=True)
     report_back_on = models.DateField("date to report back", null=True, blank=True)
     due_on = models.DateField("due date", null=True, blank=True)

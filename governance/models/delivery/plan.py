@@ -1,4 +1,4 @@
-"""Action plans: their ambitions, priorities, actions, milestones, measures and progress updates."""
+"""Action plans: their ambitions, priorities, actions, milestones, measures, progress updates, amendments and outturns."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -9,8 +9,8 @@ from django.db.models import Q
 from django.urls import reverse
 from django.utils.text import capfirst
 
-from governance.models.base import GovernedManager, Ledgered, UndiscardedManager
-from governance.models.bodies import Person
+from governance.models.base import AppendOnly, GovernedManager, Ledgered, UndiscardedManager
+from governance.models.bodies import Person, new_salt
 from governance.models.delivery import action_statuses
 from governance.models.delivery.due_dates import DuePeriod, describe_due
 from governance.models.delivery.indicators import Indicator
@@ -363,3 +363,83 @@ class Measure(HidesPrivateFigures, Ledgered):
     def serialize_targets(targets: Iterable[tuple[date, float]]) -> list[dict[str, Any]]:
         """Return due dates and figures as a value for `interim_targets`."""
         return [{"due_on": due_on.isoformat(), "value": value} for due_on, value in sorted(targets)]
+
+
+class PlanAmendment(AppendOnly):
+    """An action added, rescheduled or withdrawn after approval, with the reason.
+
+    The approved rows stay as they are, so their snapshot still verifies.
+    """
+
+    class Kind(models.TextChoices):
+        ADDED = "added", "Added"
+        RESCHEDULED = "rescheduled", "Rescheduled"
+        WITHDRAWN = "withdrawn", "Withdrawn"
+        REINSTATED = "reinstated", "Reinstated"
+
+    action = models.ForeignKey(PlanAction, on_delete=models.PROTECT, related_name="amendments")
+    kind = models.CharField("change", max_length=12, choices=Kind)
+    dated = models.DateField("date")
+    reason = models.TextField()
+    decision = models.ForeignKey(
+        "governance.Decision", null=True, blank=True, on_delete=models.PROTECT, related_name="plan_amendments"
+    )
+    # When the action was due before and after. They differ only if it was rescheduled.
+    previous_due_on = models.DateField()
+    previous_due_period = models.CharField(max_length=10, choices=DuePeriod, blank=True)
+    due_on = models.DateField("due date")
+    due_period = models.CharField(max_length=10, choices=DuePeriod, blank=True)
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return f"Action {self.action.reference}: {self.summary}"
+
+    @property
+    def due_text(self) -> str:
+        return describe_due(self.due_on, self.due_period)
+
+    @property
+    def summary(self) -> str:
+        """The change, without its date or reason: "Rescheduled from March 2028 to July 2028"."""
+        if self.kind == self.Kind.RESCHEDULED:
+            previous = describe_due(self.previous_due_on, self.previous_due_period)
+            return f"Rescheduled from {previous} to {self.due_text}"
+        return "Added after approval" if self.kind == self.Kind.ADDED else self.get_kind_display()
+
+
+class Outturn(AppendOnly):
+    """A plan's results on the day of publication. It holds no text, so redaction and erasure of the plan apply to it.
+
+    A correction adds another row, and the last one applies.
+    """
+
+    class Outcome(models.TextChoices):
+        COMPLETED = "completed", "Completed"
+        CARRIED = "carried", "Carried over"
+        DROPPED = "dropped", "Dropped"
+        UNFINISHED = "unfinished", "Not finished"
+
+    # The version of the plan that was last in force.
+    year = models.ForeignKey(PlanYear, on_delete=models.PROTECT, related_name="outturns")
+    published_on = models.DateField()
+    # By each action's key: its outcome and, if it was carried over, the ID of the next plan's action.
+    outcomes = models.JSONField(default=dict, blank=True)
+    carried_to = models.JSONField(default=dict, blank=True)
+    # The last update and amendment that it covers.
+    last_update_id = models.PositiveBigIntegerField(default=0)
+    last_amendment_id = models.PositiveBigIntegerField(default=0)
+    # In the format of `governance.indicators.frozen`.
+    figures = models.JSONField(default=dict, blank=True)
+    # Keys the ledger's digest of the figures, which can include counts that are too small to publish.
+    salt = models.CharField(max_length=32, default=new_salt, editable=False)
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return f"Outturn for {self.year.label}"
+
+    def get_absolute_url(self) -> str:
+        return reverse("governance:plan_outturn", args=[self.year.slug])

@@ -8,9 +8,8 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.text import Truncator
 
-from governance.decisions.conditions import agenda_items, text_changes
+from governance.decisions.conditions import agenda_items, delegates, text_changes
 from governance.decisions.conditions.admin import presenters
-from governance.decisions.conditions.delegates import selectors as delegates
 from governance.documents import amendments
 from governance.models import Condition, Decision, Edition, Pin, Submission
 from governance.overview.editions.admin.facts import SharedFacts

@@ -12,7 +12,7 @@ from governance.approvals import exports as cover_report
 from governance.approvals.actions.submit import submit_edition
 from governance.core.redaction.actions import withhold
 from governance.decisions.conditions.actions import send_changes
-from governance.decisions.conditions.delegates.actions import review_changes
+from governance.decisions.conditions.actions.review_changes import review_changes
 from governance.meetings.actions import agenda, papers, schedule
 from governance.models import Access, Condition, Submission, Withholding
 from governance.models.hiding.reader import as_the_public

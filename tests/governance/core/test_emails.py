@@ -19,7 +19,7 @@ from governance.core.redaction.actions import withhold
 from governance.decisions.actions import confirm
 from governance.decisions.actions.meeting_dates import correct_meeting
 from governance.decisions.conditions.actions import send_changes
-from governance.decisions.conditions.delegates.actions import review_changes
+from governance.decisions.conditions.actions.review_changes import review_changes
 from governance.meetings.actions import action_items, agenda, papers, schedule, status
 from governance.models import Access, Basis, Condition, Decision, LegalKind, MeetingAction, Post, Seat
 from governance.scrutiny.actions import recommendations

@@ -11,8 +11,8 @@ from cms.launch.demo.dates import as_of
 from cms.launch.demo.governance.steps import get_person
 from cms.models import StrategyPage
 from governance.approvals.workshops.actions import complete_workshop
+from governance.decisions.conditions.actions import review_changes as delegate_actions
 from governance.decisions.conditions.actions import send_changes
-from governance.decisions.conditions.delegates import actions as delegate_actions
 from governance.documents import implications
 from governance.documents.actions.implications import Review
 from governance.models import Condition, Edition, Person, StakeholderGroup

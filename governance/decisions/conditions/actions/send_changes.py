@@ -5,8 +5,7 @@ from collections.abc import Sequence
 
 from governance.core.ledger import chain
 from governance.decisions.actions import amend
-from governance.decisions.conditions import text_changes
-from governance.decisions.conditions.delegates import emails as delegate_emails
+from governance.decisions.conditions import emails, text_changes
 from governance.documents import snapshot_format
 from governance.documents.actions import implications
 from governance.exceptions import raise_if_errors
@@ -30,7 +29,7 @@ def send_for_sign_off(
             condition.sent_version = pin
             chain.save_with_entry(condition, action="condition.changes_sent", by=by)
         implications.review_implications(edition=pin.edition, implication_reviews=implication_reviews, by=by)
-        delegate_emails.notify_changes_sent(decision, conditions)
+        emails.notify_changes_sent(decision, conditions)
         return pin
 
 

@@ -7,12 +7,12 @@ from django.urls import reverse_lazy
 
 from governance.decisions.conditions import agenda_items
 from governance.decisions.conditions.actions import discharge, list_on_agenda
+from governance.decisions.conditions.actions import review_changes as delegate_actions
 from governance.decisions.conditions.admin.forms import (
     DischargeForm,
     ListConditionForm,
     ReviewChangesForm,
 )
-from governance.decisions.conditions.delegates import actions as delegate_actions
 from governance.meetings.actions import status
 from governance.states import TO_COME
 from governance.ui.buttons.base import Actions, RecordActionView

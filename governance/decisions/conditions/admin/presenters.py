@@ -5,11 +5,10 @@ from dataclasses import dataclass
 from django.urls import reverse
 
 from governance.decisions.actions import confirm
-from governance.decisions.conditions import agenda_items, text_changes
+from governance.decisions.conditions import agenda_items, delegates, text_changes
 from governance.decisions.conditions.actions import discharge as conditions
 from governance.decisions.conditions.actions import list_on_agenda
-from governance.decisions.conditions.delegates import actions as delegate_actions
-from governance.decisions.conditions.delegates import selectors as delegate_selectors
+from governance.decisions.conditions.actions import review_changes as delegate_actions
 from governance.models import Condition, Decision, Person
 from governance.rules import attendance
 from governance.states import GRANTING
@@ -35,9 +34,7 @@ def get_next_step(condition: Condition, by: Person | None) -> NextStep:
         refusal = f"Last time it was not met: {condition.evidence.rstrip('.')}. " if condition.evidence else ""
         return NextStep(condition, f"{refusal}It is waiting for the lead officer’s changes.")
     if condition.changes_text and not get_blocking_errors(delegate_actions.validate_review, condition=condition, by=by):
-        return NextStep(
-            condition, "It is waiting for you.", "Accept or return changes", delegate_selectors.get_url(condition)
-        )
+        return NextStep(condition, "It is waiting for you.", "Accept or return changes", delegates.get_url(condition))
     if agenda_items.needs_meeting(condition):
         return _get_meeting_step(condition, by)
     status = f"It is waiting for {describe_signer(condition)} to say whether it is met."

@@ -17,8 +17,8 @@ from governance.core.files.actions import store_file
 from governance.core.redaction.actions import withhold
 from governance.decisions.actions import amend, publish, queries
 from governance.decisions.actions.external import record_external_decision
+from governance.decisions.conditions.actions import review_changes as delegates
 from governance.decisions.conditions.actions import send_changes
-from governance.decisions.conditions.delegates import actions as delegates
 from governance.documents.actions import editions as edition_actions
 from governance.documents.actions import implications, reviews
 from governance.documents.drafting import actions as drafting

@@ -14,7 +14,7 @@ from governance.decisions.actions import amend, confirm, correct
 from governance.decisions.admin.decision_forms import ConditionForm
 from governance.decisions.conditions import text_changes
 from governance.decisions.conditions.actions import discharge, send_changes
-from governance.decisions.conditions.delegates import actions as delegate_actions
+from governance.decisions.conditions.actions import review_changes as delegate_actions
 from governance.decisions.confirmation_summary import build_summary
 from governance.documents import draft_diff
 from governance.models import Condition, Decision, Post

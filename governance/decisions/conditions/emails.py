@@ -7,8 +7,7 @@ from django.utils import timezone
 
 from governance.core import permissions
 from governance.core.emails import absolute_url, get_safe_name
-from governance.decisions.conditions import agenda_items
-from governance.decisions.conditions.delegates import selectors
+from governance.decisions.conditions import agenda_items, delegates
 from governance.models import Condition, Decision, Person, Post
 from signpost.mail import send_notification
 
@@ -23,11 +22,11 @@ def notify_changes_sent(decision: Decision, conditions: Iterable[Condition]) -> 
         text = get_safe_name(condition, length=500) if name else ""
         heading = f"Condition {condition.number}: {text}" if text else f"Condition {condition.number}"
         steps = dict.fromkeys(clerks, f"{_describe_clerk_step(condition)}\n{changes_url}")
-        for person in selectors.list_delegates(condition):
-            if selectors.validate_can_act(person, condition):
+        for person in delegates.list_delegates(condition):
+            if delegates.validate_can_act(person, condition):
                 steps.setdefault(person, "Ask the clerk for the changes, and tell them whether the condition is met.")
             else:
-                url = absolute_url(selectors.get_url(condition))
+                url = absolute_url(delegates.get_url(condition))
                 steps[person] = f"Check the changes, then accept or return them:\n{url}"
         for person, step in steps.items():
             paragraphs.setdefault(person, []).extend([heading, step])
@@ -44,6 +43,6 @@ def _describe_clerk_step(condition: Condition) -> str:
         if agenda_items.find_item(condition):
             return "This is already on an agenda. Check that the board has the latest changes:"
         return "The board checks this at a meeting. Select “Add to agenda”:"
-    if selectors.needs_clerk(condition):
+    if delegates.needs_clerk(condition):
         return "Send the changes to whoever checks them, and record their decision:"
     return "We have asked the person who checks this. If they give you their answer instead, record it here:"

@@ -9,9 +9,8 @@ from governance.core.ledger import chain
 from governance.decisions import mandates
 from governance.decisions.actions import amend, confirm, delegated
 from governance.decisions.actions import base as decision_base
-from governance.decisions.conditions import text_changes
+from governance.decisions.conditions import delegates, text_changes
 from governance.decisions.conditions.actions import discharge
-from governance.decisions.conditions.delegates import selectors
 from governance.documents import amendments
 from governance.documents.actions import snapshots
 from governance.exceptions import raise_if_errors
@@ -56,7 +55,7 @@ def validate_review(*, condition: Condition, by: Person) -> list[str]:
     if not is_waiting or text_changes.get_sent_version(condition) is None:
         return [ErrorDetail("No changes are waiting to be checked under this condition.", code="no_changes_sent")]
     errors = discharge.validate_discharger(condition, None, by, timezone.localdate())
-    return errors or selectors.validate_can_act(by, condition)
+    return errors or delegates.validate_can_act(by, condition)
 
 
 def _validate_answer(condition: Condition, version: Pin, is_met: bool, comment: str) -> list[str]:
