@@ -3,7 +3,7 @@
 Covers publication, call-in, rescission, correction, reconsideration and conditions.
 """
 
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from governance.core.ledger import corrections
 from governance.models import Basis, CallIn, Condition, Decision, DecisionNotice, Override
-from governance.models.decisions.decision import FROM_ANOTHER_RECORD
+from governance.models.decisions.decision import FROM_ANOTHER_RECORD, Status
 from governance.rules import effective_dates, exempt_information
 from governance.rules.notice_periods import CallInWindow
 from governance.states import GRANTING, CallInState, Outcome
@@ -86,7 +86,6 @@ def for_decision(decision: Decision, *, rows: RelatedRows | None = None) -> Foll
     To save queries, pass `rows` if they are already loaded.
     """
     rows = rows or load_related_rows(effective_dates.granted_by(decision).pk, decision.agenda_item_id)
-    later = _later_decisions(decision)
     published_at = rows.published_at
     if decision.is_external and (notice := effective_dates.get_notice(decision)):
         published_at = notice.published_at
@@ -98,9 +97,9 @@ def for_decision(decision: Decision, *, rows: RelatedRows | None = None) -> Foll
         call_ins=rows.call_ins,
         conditions=tuple(decision.conditions.select_related("discharge", "owner", "discharger").for_the_public()),
         overrides=rows.overrides,
-        rescinded_by=_rescinded_by(later),
-        corrected_by=_first_of_kind(later, Decision.Kind.CORRECTION),
-        decided_again_by=_decided_again_by(decision) if _first_of_kind(later, Decision.Kind.RESOLUTION) else None,
+        rescinded_by=_find_rescission(decision),
+        corrected_by=_find_correction(decision),
+        decided_again_by=_find_reconsideration(decision),
         days_late=days_late(decision),
     )
 
@@ -186,32 +185,24 @@ def _awaits_notice(status: FollowUp) -> bool:
     return holds and status.published_at is None and status.effective_on is None
 
 
-def _later_decisions(decision: Decision) -> list[Decision]:
-    """Return the confirmed decisions about this one, newest first."""
-    return list(Decision.records.confirmed_or_imported().filter(concerns=decision).order_by("-pk"))
-
-
-def _decided_again_by(decision: Decision) -> Decision | None:
-    """Return the resolution that replaced this one, on the same snapshot (or on none)."""
-    again = (
-        Decision.records.confirmed_or_imported()
-        .exclude_voided()
-        .filter(concerns=decision, kind=Decision.Kind.RESOLUTION)
-    )
-    return again.filter(pin=decision.pin_id).order_by("-pk").first()
-
-
-def _rescinded_by(later: Iterable[Decision]) -> Decision | None:
+def _find_rescission(decision: Decision) -> Decision | None:
     """Return the rescission of the decision or of its correction."""
-    rescission = _first_of_kind(later, Decision.Kind.RESCISSION, lambda decision: decision.outcome in GRANTING)
-    correction = None if rescission else _first_of_kind(later, Decision.Kind.CORRECTION)
-    return _rescinded_by(_later_decisions(correction)) if correction else rescission
+    if decision.current.undone_at is None:
+        return None
+    rescissions = Decision.records.confirmed_or_imported().filter(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING)
+    return rescissions.filter(concerns__in=(decision.pk, decision.current.version_id)).order_by("pk").last()
 
 
-def _first_of_kind(
-    later: Iterable[Decision], kind: Decision.Kind, is_meant: Callable[[Decision], bool] = lambda decision: True
-) -> Decision | None:
-    return next((decision for decision in later if decision.kind == kind and is_meant(decision)), None)
+def _find_correction(decision: Decision) -> Decision | None:
+    if decision.current.status != Status.CORRECTED:
+        return None
+    return decision.later.confirmed_or_imported().filter(kind=Decision.Kind.CORRECTION).latest("pk")
+
+
+def _find_reconsideration(decision: Decision) -> Decision | None:
+    """Return the resolution that replaced this one, on the same snapshot (or on none)."""
+    later = decision.later.confirmed_or_imported().exclude_voided()
+    return later.filter(kind=Decision.Kind.RESOLUTION, pin=decision.pin_id).order_by("pk").last()
 
 
 def _format_decision_date(decision: Decision) -> str:

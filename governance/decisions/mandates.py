@@ -10,6 +10,7 @@ from governance.models import (
     Basis,
     Body,
     Decision,
+    DecisionState,
     LegalKind,
     Override,
     Person,
@@ -234,14 +235,11 @@ def _validate_authority(body: Body, mandate: Mandate, day: date, *, is_left_to_t
 
 def _was_in_effect(resolution: Decision, day: date) -> bool:
     """Return whether the delegation applied on `day`. Rescinding it does not affect earlier decisions."""
-    if resolution.current.is_valid:
-        return True
-    rescinded = (
-        resolution.later.confirmed_or_imported().filter(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING).first()
-    )
-    return resolution.current.status == Status.RESCINDED and bool(
-        rescinded and rescinded.decided_on and day < rescinded.decided_on
-    )
+    state = DecisionState.objects.get(decision=resolution)
+    if state.status != Status.RESCINDED:
+        return state.is_valid
+    rescissions = resolution.later.confirmed_or_imported().filter(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING)
+    return rescissions.filter(current__decided_on__gt=day).exists()
 
 
 def _validate_delegation_scope(resolution: Decision, basis: Basis, day: date) -> list[str]:

@@ -344,7 +344,7 @@ def decision_maker_name(decision: Decision) -> str:
 
     Use their name or title if their seat shows it, and otherwise the post or seat they held that day.
     """
-    if decision.decided_by_id is None or not Decision.records.exclude_voided().filter(pk=decision.pk).exists():
+    if decision.decided_by_id is None or decision.current.is_void:
         return ""
     person_filter = {"person": decision.decided_by_id}
     day = decision.decided_on or timezone.localdate(decision.recorded_at)

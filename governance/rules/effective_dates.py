@@ -11,6 +11,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from governance.models import Basis, Body, CallIn, Decision, DecisionNotice, Terms
+from governance.models.decisions.decision import Status
 from governance.rules import approval_routes, terms_of_reference
 from governance.rules.notice_periods import CallInWindow, call_in_window
 from governance.states import GRANTING, OUTCOMES_WITHOUT_QUORUM, CallInState, Outcome
@@ -194,13 +195,8 @@ def unpublished_decisions(bodies: Collection[Body]) -> list[Decision]:
     holding = Decision.records.still_valid()
     corrections = holding.filter(kind=Decision.Kind.CORRECTION, outcome__in=GRANTING, body__in=called_in.values("body"))
     corrected = [granted_by(decision).pk for decision in corrections.select_related("concerns") if _grants(decision)]
-    recorded_here = (
-        publication_candidates(bodies)
-        .filter(
-            Q(pk__in=holding.values("pk")) | Q(pk__in=corrected) | Q(pk__in=Decision.records.unconfirmed().values("pk"))
-        )
-        .select_related("body", "agenda_item")
-    )
+    applies = Q(current__status=Status.CURRENT) | Q(pk__in=corrected) | Q(pk__in=Decision.records.unconfirmed())
+    recorded_here = publication_candidates(bodies).filter(applies).select_related("body", "agenda_item")
     return [
         decision
         for decision in recorded_here
