@@ -227,7 +227,7 @@ def _earlier_decisions(report: _Report) -> Iterator[Part]:
         .exclude_voided()
         .filter(kind__in=(Decision.Kind.RESOLUTION, Decision.Kind.CORRECTION))
         .select_related("body", "agenda_item")
-        .prefetch_related(Prefetch("conditions", Condition.objects.select_related("discharge")))
+        .prefetch_related(Prefetch("conditions", Condition.objects.select_related("discharge__current")))
     )
     for decision in sorted(decisions, key=lambda decision: decision.original.pk):
         yield from _decision(decision, report.as_at)

@@ -95,7 +95,9 @@ def for_decision(decision: Decision, *, rows: RelatedRows | None = None) -> Foll
         effective_on=effective_dates.starts_on(decision) if decision.current.is_valid and decision.decided_on else None,
         window=effective_dates.window(decision) if rows.published_at else None,
         call_ins=rows.call_ins,
-        conditions=tuple(decision.conditions.select_related("discharge", "owner", "discharger").for_the_public()),
+        conditions=tuple(
+            decision.conditions.select_related("discharge__current", "owner", "discharger").for_the_public()
+        ),
         overrides=rows.overrides,
         rescinded_by=_find_rescission(decision),
         corrected_by=_find_correction(decision),

@@ -69,7 +69,14 @@ def _filter_open_conditions(decided: Q) -> QuerySet[Condition]:
 def confirmed_conditions() -> QuerySet[Condition]:
     """Return the open conditions of confirmed decisions, earliest due first."""
     queryset = _filter_open_conditions(Q(decision__in=Decision.records.still_valid().values("pk")))
-    related = "decision__body", "decision__submission__passage__edition", "owner", "discharger", "discharge"
+    related = (
+        "decision__body",
+        "decision__current",
+        "decision__submission__passage__edition",
+        "owner",
+        "discharger",
+        "discharge",
+    )
     return queryset.select_related(*related).order_by(F("due_on").asc(nulls_last=True), "pk")
 
 

@@ -110,7 +110,7 @@ def _list_sign_off_dates(decision: Decision) -> list[date]:
     met = Condition.objects.filter(decision__in=decision.correction_chain, state=ConditionState.MET)
     return [
         effective_dates.first_day(condition.discharge)
-        for condition in met.select_related("discharge")
+        for condition in met.select_related("discharge__current")
         if condition.discharge and any(condition.says(required_condition.text) for required_condition in required)
     ]
 

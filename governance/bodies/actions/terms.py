@@ -113,7 +113,11 @@ def validate_terms_amendment(*, mistaken: Terms, by: Person) -> list[str]:
 
 def _timely_call_ins(body: Body) -> set[CallIn]:
     """Return the body's call-ins that were received within the call-in period."""
-    call_ins = CallIn.objects.filter(decision__body=body).exclude(state=CallInState.REFUSED).select_related("decision")
+    call_ins = (
+        CallIn.objects.filter(decision__body=body)
+        .exclude(state=CallInState.REFUSED)
+        .select_related("decision__current")
+    )
     return {call_in for call_in in call_ins if effective_dates.was_received_in_time(call_in)}
 
 

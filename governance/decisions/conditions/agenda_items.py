@@ -27,7 +27,7 @@ def get_waiting(body: Body) -> QuerySet[Condition]:
         discharging=Condition.Discharging.BODY,
         discharge=None,
     )
-    return waiting.select_related("decision")
+    return waiting.select_related("decision__current")
 
 
 def get_candidates(condition: Condition) -> QuerySet[AgendaItem]:

@@ -206,7 +206,7 @@ def _later_events(decision: Decision, reading: PublicAccess | None) -> list[str]
     events = []
     if hasattr(decision, "confirmation"):
         events.append(_describe_confirmation(decision.confirmation))
-    met = decision.conditions.filter(state=ConditionState.MET).select_related("discharge")
+    met = decision.conditions.filter(state=ConditionState.MET).select_related("discharge__current")
     events.extend(f"Condition {condition.number} was met{_on_date(condition.discharge)}." for condition in met)
     if decision.submission is None or reading is None or not decision.is_settled:
         return events

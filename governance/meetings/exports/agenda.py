@@ -100,7 +100,7 @@ def business(meeting: Meeting, *, has_cover_reports: bool = False) -> Iterator[P
 
 
 def _business(meeting: Meeting, current_papers: list[Paper], *, has_cover_reports: bool) -> Iterator[Part]:
-    related = "submission__passage__edition__document", "work_item__decision", "minutes_of"
+    related = "submission__passage__edition__document", "work_item__decision__current", "minutes_of"
     items = list(meeting.agenda.order_by("number").select_related(*related).for_the_public())
     corrected = corrections.get_public_corrections(item for item in items if item.recommendation)
 

@@ -96,7 +96,7 @@ def _items(meeting: Meeting) -> list[PublicItem]:
     public_decisions = Decision.records.open().exclude_replaced().filter(agenda_item__meeting=meeting)
     decided = list(public_decisions.select_related("body", "confirmation"))
     agenda = list(
-        meeting.agenda.order_by("number").select_related("submission", "work_item__decision").for_the_public()
+        meeting.agenda.order_by("number").select_related("submission", "work_item__decision__current").for_the_public()
     )
     if any(map(exempt_information.is_private, agenda)):
         decided += Decision.records.open_in_part().filter(agenda_item__meeting=meeting)

@@ -39,7 +39,7 @@ def _list_items(reader: Reader) -> Group:
             detail=item.recommendation,
             is_private=reader.is_private(item),
         )
-        for item in items.select_related("submission", "work_item__decision")
+        for item in items.select_related("submission", "work_item__decision__current")
         if reader.can_read(item) and not item.is_withdrawn
     ]
     return Group(title, lines, 5, "No item on the agenda is for decision.")

@@ -96,7 +96,7 @@ def _iter_condition_tasks(owner: Person, on: date, *, is_officer: bool) -> Itera
     due = {"owner": owner, "due_on__lte": on + _CONDITION_NOTICE, "discharge": None, "sent_version": None}
     if not Condition.objects.filter(state=ConditionState.OPEN, **due).exists():  # far quicker than the full query
         return
-    for condition in open_conditions().filter(**due).select_related("decision__body"):
+    for condition in open_conditions().filter(**due).select_related("decision__body", "decision__current"):
         decision = condition.decision
         if is_officer:
             url = get_detail_url(condition)

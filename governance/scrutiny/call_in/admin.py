@@ -210,4 +210,6 @@ class CallInRegisterViewSet(RegisterViewSet):
         return selectors.is_in_use(timezone.localdate())
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[CallIn]:
-        return CallIn.objects.select_related("decision__body", "heard_at__body").order_by("-received_at")
+        return CallIn.objects.select_related("decision__body", "decision__current", "heard_at__body").order_by(
+            "-received_at"
+        )

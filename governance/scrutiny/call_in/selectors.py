@@ -19,7 +19,7 @@ def is_in_use(today: date) -> bool:
 def get_open_call_ins() -> QuerySet[CallIn]:
     """Return unresolved call-ins, oldest first."""
     queryset = CallIn.objects.filter(state__in=UNANSWERED)
-    return queryset.select_related("decision__body", "heard_at").order_by("received_at")
+    return queryset.select_related("decision__body", "decision__current", "heard_at").order_by("received_at")
 
 
 def list_public_hearings(meeting: Meeting) -> tuple[CallIn, ...]:
@@ -28,4 +28,4 @@ def list_public_hearings(meeting: Meeting) -> tuple[CallIn, ...]:
     A call-in is not linked to an agenda item, so it may have been the exempt one.
     """
     heard = meeting.call_ins.filter(decision__in=Decision.records.open()).exclude(heard_at__items__access__in=CLOSED)
-    return tuple(heard.select_related("decision").for_the_public())
+    return tuple(heard.select_related("decision__current").for_the_public())

@@ -27,6 +27,6 @@ class ConditionRegisterViewSet(RegisterViewSet):
     list_filter = ["decision__body", "state", "suspensive"]
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Condition]:
-        return Condition.objects.select_related("decision__body", "owner").order_by(
+        return Condition.objects.select_related("decision__body", "decision__current", "owner").order_by(
             "state", F("due_on").asc(nulls_last=True), "pk"
         )

@@ -34,7 +34,7 @@ class ForwardPlanRegisterViewSet(RegisterViewSet):
         return selectors.is_in_use(timezone.localdate())
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[PlannedDecision]:
-        return PlannedDecision.objects.select_related("body", "decision__body")
+        return PlannedDecision.objects.select_related("body", "decision__body", "decision__current")
 
     def get_list_buttons(self, by: Person) -> list[Crumb]:
         return get_body_buttons("plan", by)

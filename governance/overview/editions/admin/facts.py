@@ -196,7 +196,9 @@ class FactLoader:
             decision__in=self.decisions.values(), suspensive=True, state=ConditionState.OPEN
         )
         by_decision = defaultdict(list)
-        for condition in conditions.select_related("decision__body", "owner", "discharge").order_by("number"):
+        for condition in conditions.select_related(
+            "decision__body", "decision__current", "owner", "discharge"
+        ).order_by("number"):
             by_decision[condition.decision_id].append(condition)
         return by_decision
 

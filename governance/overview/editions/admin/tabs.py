@@ -67,7 +67,7 @@ def _decisions(facts: EditionFacts) -> dict[str, Any]:
     decisions = Decision.records.filter(submission__passage__edition=facts.edition)
     current = Condition.objects.filter(decision__in=decisions.latest_versions())
     conditions = []
-    for condition in current.select_related("decision__body", "owner").order_by("due_on", "pk"):
+    for condition in current.select_related("decision__body", "decision__current", "owner").order_by("due_on", "pk"):
         actions = []
         if condition.state == ConditionState.OPEN:
             actions = action_registry.get_available(
