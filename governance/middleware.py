@@ -20,7 +20,7 @@ from governance.core.redaction.permissions import OfficerRedactor
 from governance.documents.renaming import find_renamed_url
 from governance.models.hiding.figures import FigureReader, read_figures_as
 from governance.models.hiding.reader import as_officer, as_the_public
-from governance.plan.private_figures import find_officers_indicators, find_visitors_indicators
+from governance.plan.permissions import find_officers_indicators, find_visitors_indicators
 from governance.ui.public.slugs import GoneError
 from signpost.blocks.choosers import is_private_file
 

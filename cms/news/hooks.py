@@ -6,7 +6,7 @@ from wagtail import hooks
 
 from cms import site
 from cms.news import admin, views
-from governance.templatetags.meeting_details import MEETING_LINKS_HOOK
+from governance.templatetags.meetings import MEETING_LINKS_HOOK
 from signpost import features
 
 site.public_urls.add(path("news.atom", views.feed, name="news-feed"))

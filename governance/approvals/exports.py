@@ -22,8 +22,7 @@ from governance.core.redaction import report_files
 from governance.decisions import follow_up
 from governance.documents import implications, text_diff
 from governance.documents.text_diff import Difference
-from governance.evidence import exports as evidence
-from governance.evidence.changes import ShownEvidence, take_evidence
+from governance.evidence.changes import ShownEvidence, describe_findings, describe_ratings, take_evidence
 from governance.meetings import papers
 from governance.meetings.draft_papers import selectors as draft_papers
 from governance.meetings.exports import formatting
@@ -165,8 +164,8 @@ def _build(report: _Report, *, with_checkpoint: bool = True) -> Outline:
         "Purpose of the report": [*_purpose(report, body)],
         "Recommendation": [*parse_text(report.recommendation)],
         "Background": [*paragraphs(note.background)],
-        "Key findings": [*evidence.describe_findings(report.evidence)],
-        "Changes to the ratings": [*evidence.describe_ratings(report.pin, report.evidence)],
+        "Key findings": [*describe_findings(report.evidence)],
+        "Changes to the ratings": [*describe_ratings(report.pin, report.evidence)],
         "Earlier decisions": [*_earlier_decisions(report)],
         f"Changes since the {body} last considered it": [*_changes(report.difference)],
         "Changes since the stage before": [*_changes_since_stage_before(report)],

@@ -1,1 +1,1 @@
-"""The ledger, stored files, permissions and emails, which every feature uses."""
+"""The ledger, stored files, permissions, redaction and emails, which every feature uses."""

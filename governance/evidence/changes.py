@@ -1,6 +1,6 @@
 """The evidence that a board's papers show, and how ratings and findings have changed."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import date
 from typing import Any, TypedDict
@@ -8,11 +8,13 @@ from typing import Any, TypedDict
 from django.db.models import QuerySet
 from django.utils import timezone
 
+from governance.documents import judgements as sef_snapshot
 from governance.documents.approval_status import PublicAccess
 from governance.evidence import selectors
-from governance.models import AgendaItem, Document, Edition, Finding, Judgement, Paper, Submission
-from governance.models.hiding.reader import redacted
+from governance.models import AgendaItem, Document, Edition, Finding, Judgement, Paper, Pin, Submission
+from governance.models.hiding.reader import is_field_withheld, redacted
 from signpost.dates import format_date
+from signpost.exports.outline import Paragraph, Part, Table, paragraphs
 
 _WORST_FIRST = (Judgement.Rating.IMPROVE, Judgement.Rating.DEVELOPING, Judgement.Rating.STRENGTH)
 
@@ -170,3 +172,32 @@ def _is_changed(version: Any, earlier: Mapping[int, Any]) -> bool:
 
 def _get_wording(version: Any) -> tuple[list[str], list[str], bool]:
     return version.title.split(), version.detail.split(), version.is_removed
+
+
+def describe_ratings(pin: Pin, shown: ShownEvidence | None) -> Iterator[Part]:
+    if shown is None or shown["previous_edition"] is None or is_field_withheld(pin, "html"):
+        return
+    previous = Edition.objects.get(pk=shown["previous_edition"])
+    if previous.is_withheld:
+        return
+    judgements = [redacted(judgement) for judgement in sef_snapshot.read_snapshot(pin) or ()]
+    ratings = compare_ratings(judgements, previous, shown["previous_ratings"])
+    if ratings is None:
+        return
+    yield Paragraph(ratings.sentence)
+    if ratings.changes:
+        rows = tuple((change.judgement.heading, change.text) for change in ratings.changes)
+        yield Table("Ratings that went up or down", ("Criterion", "Change"), rows)
+
+
+def describe_findings(shown: ShownEvidence | None) -> Iterator[Part]:
+    if shown is None:
+        return
+    for number, finding in enumerate(list_shown_findings(shown), start=1):
+        label = f"Finding {number}"
+        if finding.is_invented:
+            label += " (invented)"
+        if finding.pk in shown["changed_findings"]:
+            label += " (new or changed since the draft last went to a board)"
+        yield Paragraph(finding.title, label)
+        yield from paragraphs(finding.detail)

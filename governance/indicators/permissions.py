@@ -1,4 +1,4 @@
-"""Decide who may change an indicator and its figures. `governance.plan.private_figures` decides who may read them."""
+"""Decide who may change an indicator and its figures. `governance.plan.permissions` decides who may read them."""
 
 from collections import defaultdict
 from datetime import date

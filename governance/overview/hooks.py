@@ -1,10 +1,13 @@
-"""Register the menus, the home page's panels, the tracker and the prefix that the features' admin URLs share."""
+"""Register the menus, the home page's panels, the screens that span features and the prefix of their admin URLs."""
 
 from django.urls import URLResolver, include, path
 from wagtail import hooks
 
 from governance.overview import plan_import, record_page, registers
-from governance.overview.home import call_in_tasks, own_actions, views
+from governance.overview.brief.views import brief
+from governance.overview.discard import admin as discard
+from governance.overview.handover.admin import HandoverView
+from governance.overview.home import call_in_tasks, own_actions
 from governance.overview.home import views as home_views
 from governance.overview.tracker import views as tracker_views
 from governance.ui import site
@@ -20,10 +23,11 @@ site.information_governance_menu.show_as("Information governance", icon="lock", 
 site.governance_menu.add("Strategies and plans", "governance_admin:editions", icon="doc-full", order=10)
 site.governance_menu.add("Registers", "governance_admin:registers", icon="list-ul", order=50)
 
+site.add_buttons(discard.ACTIONS, order=900)
 features.add_tasks(own_actions.get_tasks)
 features.add_tasks(OfficerTasks(call_in_tasks.get_tasks))
 hooks.register("construct_homepage_panels", home_views.add_warnings_panel)
-hooks.register("construct_homepage_panels", views.add_next_meeting_panel)
+hooks.register("construct_homepage_panels", home_views.add_next_meeting_panel)
 hooks.register("construct_homepage_panels", home_views.add_scorecard_panel)
 
 site.admin_urls.add(
@@ -33,6 +37,8 @@ site.admin_urls.add(
     path("imports/plan/", plan_import.ImportPlanView.as_view(), name="import-plan"),
     path("records/<slug:kind>/<int:pk>/", record_page.record, name="record"),
     path("records/<slug:kind>/<int:pk>/<slug:column>/", record_page.file, name="record-file"),
+    path("meetings/<int:pk>/brief/", brief, name="meeting-brief"),
+    path("people/<int:pk>/hand-over/", HandoverView.as_view(), name="handover"),
     path("registers/", registers.registers, name="registers"),
 )
 

@@ -1,10 +1,12 @@
 """Register the screens for action plans, and their public pages."""
 
 from django.urls import include, path
+from wagtail import hooks
 
 from governance.plan.admin import home_tasks, owner_views, tracker_import
-from governance.plan.admin.board_scorecard import board_scorecard
+from governance.plan.admin.owner_views import board_scorecard
 from governance.plan.admin.viewsets import YearViewSet
+from governance.plan.priority_offers.admin import add_to_draft
 from governance.plan.public import indicators
 from governance.plan.public import views as public_views
 from governance.ui import site
@@ -17,6 +19,7 @@ site.delivery_menu.add(
     owner_views.TITLE, "plan_admin:my-actions", icon="user", order=60, shown_if=owner_views.can_own_actions
 )
 features.add_tasks(OfficerTasks(home_tasks.get_tasks))
+hooks.register("after_edit_page", add_to_draft)
 site.admin_urls.add(path("bodies/<int:pk>/scorecard/", board_scorecard, name="board-scorecard"))
 
 _IMPORT_URLS = [

@@ -19,7 +19,7 @@ from governance.indicators.values import NO_FIGURE
 from governance.models import Body, Indicator, PlanYear, ReportingRound
 from governance.plan import measures
 from governance.plan.measures import MeasureProgress
-from governance.plan.private_figures import list_board_indicators
+from governance.plan.permissions import list_board_indicators
 from governance.plan.selectors import approved_years, current_year
 from governance.plan.trajectory import STALE_AFTER_PERIODS
 

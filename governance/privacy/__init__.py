@@ -1,1 +1,1 @@
-"""Redaction, subject access, rectification, erasure, retention and legal holds."""
+"""Subject access, rectification, erasure, retention, legal holds and the screens for redaction."""

@@ -11,7 +11,7 @@ from governance.models.hiding.reader import as_the_public, redacted
 from governance.plan.risks.permissions import can_board_read_risks, can_read_risks
 from governance.plan.risks.selectors import ScoredRisk, list_open_risks, list_round_risks
 from governance.plan.scorecard import Scorecard
-from governance.reports import scorecard
+from governance.reports import plan_sections
 from governance.reports.selectors import Scope, get_scope
 from governance.rules import exempt_information
 from governance.rules.types import Privacy
@@ -94,7 +94,10 @@ def _describe_ground(body: Body, on: date) -> str:
 
 def _build_content(report: BoardReport, scope: Scope) -> list[Part]:
     figures = _load_private_figures(report.body, scope)
-    return [*scorecard.build_section(figures, heading="Private figures"), *_build_risk_section(report, scope)]
+    return [
+        *plan_sections.build_scorecard_section(figures, heading="Private figures"),
+        *_build_risk_section(report, scope),
+    ]
 
 
 def _load_private_figures(body: Body, scope: Scope) -> Scorecard:

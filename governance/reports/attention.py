@@ -6,7 +6,7 @@ from datetime import date
 from governance.plan.measures import MeasureProgress
 from governance.plan.progress import ActionProgress, Status
 from governance.plan.scorecard import Scorecard
-from governance.reports import plan_sections, scorecard
+from governance.reports import plan_sections
 from signpost.exports.outline import Heading, Paragraph, Part, Table
 
 HEADING = "What needs attention"
@@ -20,7 +20,7 @@ def build_section(
     figures: Scorecard,
     build_actions_table: Callable[[str, Sequence[ActionProgress]], Table],
 ) -> Iterator[Part]:
-    parts: list[Part] = [*scorecard.describe_overspends(figures)]
+    parts: list[Part] = [*plan_sections.describe_overspends(figures)]
     if concerns := sorted(filter(is_off_track_or_late, actions), key=_rank):
         parts.append(build_actions_table("Actions that are off track or late", concerns))
     if missed := list(filter(is_behind_target, measures)):

@@ -10,7 +10,7 @@ from governance.plan import measures
 from governance.plan import selectors as plan_selectors
 from governance.plan.progress import STATUS_LABELS, PriorityProgress
 from governance.plan.scorecard import Scorecard
-from governance.reports import annex, attention, plan_sections, scorecard, sections, selectors, status_changes
+from governance.reports import annex, attention, plan_sections, sections, selectors, status_changes
 from governance.reports.round_status import RoundStatus, is_concern
 from governance.reports.selectors import Scope, get_scope
 from governance.reports.status_changes import Coverage, StatusChange
@@ -32,7 +32,7 @@ def build(report: BoardReport, as_at: date) -> Outline:
         if charted:
             parts += [Heading("Charts"), *sections.charts(charted)]
         # Each of the plan's measures has a row in the scorecard.
-        sources = scorecard.list_sources(figures) | sections.list_chart_sources(charted)
+        sources = plan_sections.list_sources(figures) | sections.list_chart_sources(charted)
         is_open = scope.round and not scope.round.closed_on
         return Outline("Highlight report", report.title, tuple(parts), STILL_OPEN if is_open else "", sources=sources)
 
@@ -61,9 +61,9 @@ def _narrative(report: BoardReport, as_at: date) -> Iterator[Part]:
 def _without_plan(report: BoardReport, scope: Scope, figures: Scorecard) -> Iterator[Part]:
     yield Heading(attention.HEADING)
     yield Paragraph(sections.NO_PLAN)
-    yield from scorecard.describe_overspends(figures)
+    yield from plan_sections.describe_overspends(figures)
     yield from _narrative(report, scope.as_at)
-    yield from scorecard.build_section(scorecard.exclude_overspends(figures))
+    yield from plan_sections.build_scorecard_section(plan_sections.exclude_overspends(figures))
 
 
 def _with_plan(report: BoardReport, scope: Scope, figures: Scorecard) -> Iterator[Part]:
@@ -100,7 +100,7 @@ def _with_plan(report: BoardReport, scope: Scope, figures: Scorecard) -> Iterato
     yield from plan_sections.approval(scope.versions, as_at)
     yield from _amendments(report, scope.versions, current, as_at)
     yield from _measures(report, by_priority, current)
-    yield from scorecard.build_section(scorecard.exclude_overspends(figures))
+    yield from plan_sections.build_scorecard_section(plan_sections.exclude_overspends(figures))
     if has_rounds:
         yield from status.appendix()
 

@@ -8,7 +8,7 @@ from governance.meetings.exports import agenda, formatting
 from governance.models import AgendaItem, Meeting, Paper, Person, Post
 from governance.models.hiding.reader import as_the_public
 from governance.reports.actions import attach_report, render_paper
-from governance.scrutiny import earlier_business, selectors
+from governance.scrutiny import selectors
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 from signpost.exports.outline import Heading, Outline, Paragraph, Part
@@ -21,13 +21,13 @@ def attach_responses(*, meeting: Meeting, agenda_item: AgendaItem, by: Person) -
     raise_if_errors(validate_attach(meeting=meeting, by=by))
     outline = build(meeting)
     extension, data = render_paper(outline)
-    name = f"{earlier_business.RESPONSES_FILE_NAME}{timezone.localdate()}.{extension}"
+    name = f"{selectors.RESPONSES_FILE_NAME}{timezone.localdate()}.{extension}"
     return attach_report(agenda_item=agenda_item, title=TITLE, name=name, data=data, sources=outline.sources, by=by)
 
 
 def validate_attach(*, meeting: Meeting, by: Person) -> list[str]:
     errors = permissions.validate_post(by, post=Post.CLERK, body=meeting.body, on=timezone.localdate())
-    if not earlier_business.find_new_responses(meeting).exists():
+    if not selectors.find_new_responses(meeting).exists():
         errors.append(ErrorDetail("There are no new responses to issue.", code="no_new_responses"))
     return errors
 
@@ -39,7 +39,7 @@ def build(meeting: Meeting) -> Outline:
         Heading("Responses to earlier questions and recommendations"),
         Paragraph(f"This was the position on {format_date(today)}."),
     ]
-    items = selectors.build_items(earlier_business.find_new_responses(meeting), public=True)
+    items = selectors.build_items(selectors.find_new_responses(meeting), public=True)
     for item in items:
         parts += agenda.describe_scrutiny_item(item, today, timezone.localdate(meeting.starts_at))
     sources = frozenset(("agenda_item", item.action.agenda_item_id) for item in items if item.action.agenda_item_id)

@@ -33,7 +33,7 @@ from governance.models import (
 )
 from governance.plan import selectors as plan_selectors
 from governance.plan.outturn.presenters import Results
-from governance.reports import outturn, pack_pages, sections, selectors
+from governance.reports import pack_pages, plan_sections, sections, selectors
 from governance.rules import attendance, terms_of_reference
 from governance.states import CALLED_OFF
 from signpost.dates import format_date, months_after
@@ -83,7 +83,7 @@ def get_year_before(as_at: date) -> date:
 def load(as_at: date) -> Contents:
     shelves = [shelf for shelf in document_selectors.documents(as_at) if shelf.in_force]
     plans = selectors.current_plans(as_at)
-    outturns = [outturn.load_as_at(year, as_at) for year in selectors.last_ended_plans(as_at)]
+    outturns = [plan_sections.load_outturn_as_at(year, as_at) for year in selectors.last_ended_plans(as_at)]
     decisions = selectors.public_decisions(as_at)
     by_heading = {
         "Full documents": list(_list_documents(shelves)),
@@ -138,7 +138,7 @@ def _list_plans(plans: list[PlanYear], outturns: list[Results], as_at: date) -> 
     if not plans:
         yield Item("Action plan", "plan", partial(pack_pages.plan, None, as_at), problem=sections.NO_PLAN)
     for number, results in enumerate(outturns, start=1):
-        title = outturn.get_title(results)
+        title = plan_sections.get_outturn_title(results)
         build = partial(pack_pages.plan_outturn, results, as_at)
         yield Item(title, _number("outturn", number), build, results.year.ends_on, should_be_recent=False)
 

@@ -38,7 +38,7 @@ from governance.models import (
 from governance.plan import measures, target_checks
 from governance.plan import selectors as plan_selectors
 from governance.plan.outturn.presenters import Results
-from governance.reports import outturn, plan_sections, sections, selectors
+from governance.reports import plan_sections, sections, selectors
 from governance.rules import exempt_information, terms_of_reference
 from signpost.dates import format_date
 from signpost.exports.outline import Bullets, Heading, Outline, Paragraph, Part, PinnedText, Table, paragraphs
@@ -116,8 +116,11 @@ def plan(year: PlanYear | None, as_at: date) -> Outline:
 
 
 def plan_outturn(results: Results, as_at: date) -> Outline:
-    parts: list[Part] = [Paragraph(outturn.summarise(results)), *outturn.build_tables(results)]
-    return _outline(outturn.get_title(results), as_at, parts)
+    parts: list[Part] = [
+        Paragraph(plan_sections.summarise_outturn(results)),
+        *plan_sections.build_outturn_tables(results),
+    ]
+    return _outline(plan_sections.get_outturn_title(results), as_at, parts)
 
 
 def _plan(year: PlanYear, as_at: date) -> Iterator[Part]:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, datetime
 from typing import Any
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
@@ -11,12 +11,23 @@ from django.utils import timezone
 
 from governance.core.ledger import corrections
 from governance.core.redaction import report_files
-from governance.models import AgendaItem, Body, LegalKind, Meeting, MeetingAction, PlanAction, ResponseAttachment, Terms
+from governance.meetings import papers, work_programme
+from governance.models import (
+    AgendaItem,
+    Body,
+    LegalKind,
+    Meeting,
+    MeetingAction,
+    Paper,
+    PlanAction,
+    ResponseAttachment,
+    Terms,
+)
 from governance.models.hiding.reader import stored_value
 from governance.models.meetings import MET
 from governance.models.work_programme import FROM_SCRUTINY
 from governance.plan.selectors import public_actions
-from governance.states import TO_COME
+from governance.states import CALLED_OFF, TO_COME
 
 RECENT_MEETINGS = 5
 
@@ -111,3 +122,77 @@ def get_attachments(actions: Iterable[MeetingAction]) -> dict[int, ResponseAttac
 def _get_plan_action(action: MeetingAction) -> PlanAction | None:
     linked = action.scrutiny.plan_action if hasattr(action, "scrutiny") else None
     return linked if linked and not linked.is_removed else None
+
+
+# The start of the file name of a paper that gives new responses.
+RESPONSES_FILE_NAME = "scrutiny-responses-"
+
+
+def get_cut_off(meeting: Meeting) -> datetime:
+    return meeting.papers_published_at or timezone.now()
+
+
+def list_earlier_business(meeting: Meeting) -> list[ScrutinyItem]:
+    """Return those that the board had not closed, and those due to report back, earliest first.
+
+    A published agenda gives them as they were when it was published. Only corrections and redactions reach it later.
+    A response that arrives afterwards can go in a supplement.
+    """
+    actions = list(_find_earlier(meeting))
+    if not actions:
+        return []
+    if meeting.papers_published_at:
+        actions = _rewind(actions, meeting.papers_published_at)
+    brought_forward = set(work_programme.brought_forward(meeting).values_list("pk", flat=True))
+    listed = [
+        action
+        for action in actions
+        if action.state == MeetingAction.State.OPEN or action.pk in brought_forward or _returns_to(meeting, action)
+    ]
+    return build_items(listed, public=True)
+
+
+def find_new_responses(meeting: Meeting) -> QuerySet[MeetingAction]:
+    """Return those whose response is in neither the published agenda nor a paper of responses for this meeting."""
+    if meeting.papers_published_at is None or not meeting.agenda_has_responses:
+        return MeetingAction.objects.none()
+    later_papers = Paper.objects.filter(
+        agenda_item__in=meeting.agenda,
+        is_removed=False,
+        file__name__startswith=RESPONSES_FILE_NAME,
+        file__kept_at__gte=OuterRef("history_date"),
+    ).exclude(pk__in=[paper.pk for paper in papers.list_taken_down(meeting)])
+    was_issued = Q(history_date__lte=meeting.papers_published_at) | Exists(later_papers)
+    issued = MeetingAction.history.filter(was_issued, answered_on__isnull=False)
+    return _find_earlier(meeting).filter(answered_on__isnull=False).exclude(pk__in=issued.values("id"))
+
+
+def _find_earlier(meeting: Meeting) -> QuerySet[MeetingAction]:
+    earlier = list_actions(public=True).filter(body=meeting.body_id)
+    earlier = earlier.exclude(agenda_item__meeting__starts_at__gte=meeting.starts_at)
+    return earlier.order_by("agenda_item__meeting__starts_at", "pk")
+
+
+def _rewind(actions: list[MeetingAction], at: datetime) -> list[MeetingAction]:
+    """Return the actions that had been recorded by then, with the status that they had. Do not save them."""
+    versions = MeetingAction.history.filter(id__in=[action.pk for action in actions], history_date__lte=at)
+    # The text still comes from the current row, which is redacted.
+    statuses = versions.order_by("history_id").values("id", "state", "answered_on", "report_back_on")
+    latest = {status["id"]: status for status in statuses}
+    recorded = [action for action in actions if action.pk in latest]
+    for action in recorded:
+        status = latest[action.pk]
+        action.state = status["state"]
+        action.answered_on = status["answered_on"]
+        action.report_back_on = status["report_back_on"]
+    return recorded
+
+
+def _returns_to(meeting: Meeting, action: MeetingAction) -> bool:
+    """Return whether this is the first meeting from the date to report back whose agenda could include it."""
+    day = action.report_back_on
+    if not action.is_accepted or day is None or day > timezone.localdate(meeting.starts_at):
+        return False
+    set_at = MeetingAction.history.filter(id=action.pk, report_back_on=day).earliest("history_id").history_date
+    sooner = meeting.body.meetings.filter(starts_at__date__gte=day, starts_at__lt=meeting.starts_at)
+    return not sooner.exclude(state__in=CALLED_OFF).exclude(papers_published_at__lt=set_at).exists()

@@ -17,7 +17,7 @@ from governance.plan import selectors as plan_selectors
 from governance.plan.actions import content
 from governance.plan.priority_offers import actions
 from governance.plan.priority_offers.selectors import list_draft_offers, list_draft_priorities, list_offers
-from governance.plan.public.links import load_delivery
+from governance.plan.public.presenters import load_delivery
 from governance.plan.strategy import section_key
 from governance.rules.types import Privacy
 from tests.errors import raises_code

@@ -13,7 +13,7 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.text import slugify
 
-from governance.approvals.prior_approvals import actions, permissions, selectors, validators
+from governance.approvals.prior_approvals import actions, permissions, selectors
 from governance.core.files.actions import validate_file
 from governance.core.redaction.permissions import can_open_files
 from governance.documents.admin.views import get_crumb
@@ -44,13 +44,13 @@ def _read(upload: UploadedFile) -> bytes:
 
 
 class _FileField(DocumentField):
-    widget = forms.FileInput({"accept": ",".join(validators.EXTENSIONS)})
+    widget = forms.FileInput({"accept": ",".join(actions.EXTENSIONS)})
 
     def run_validators(self, value: Any) -> None:
         super().run_validators(value)
         if not value:
             return
-        if errors := validators.validate_file_name(value.name) or validate_file(name=value.name, data=_read(value)):
+        if errors := actions.validate_file_name(value.name) or validate_file(name=value.name, data=_read(value)):
             raise forms.ValidationError(errors[0], code="invalid_file")
 
 
@@ -94,7 +94,7 @@ class DetailsForm(HiddenContentMixin, BaseActionForm):
         """Call this last in `clean()`. `edition` is the one being corrected."""
         data = self.cleaned_data
         details = {name: data[name] for name in PriorApproval.DETAIL_FIELDS if name in data}
-        for name, error in validators.validate_dates(PriorApproval(edition=edition, **details), kind).items():
+        for name, error in actions.validate_dates(PriorApproval(edition=edition, **details), kind).items():
             if not self.has_error(name):
                 self.add_error(name, error)
         # A browser empties the field, so a correction could otherwise be sent without its new file.
@@ -238,7 +238,7 @@ def detail(request: HttpRequest, pk: int) -> HttpResponse:
         str(approval),
         get_crumb(),
         approval=approval,
-        blocking_errors=validators.validate_document(approval.document) if is_new else [],
+        blocking_errors=actions.validate_document(approval.document) if is_new else [],
         checkers=permissions.list_checkers(approval) if is_waiting else [],
         draft_actions=selectors.list_draft_actions(approval),
         changes=_list_changes(approval),

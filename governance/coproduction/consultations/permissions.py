@@ -1,13 +1,17 @@
 """Decide whether a draft can be circulated, and whether a link to it still works."""
 
-from django.db.models import Q, QuerySet
+from dataclasses import dataclass
 
-from governance.coproduction.consultations.removed_content import find_removed_content
+from django.db.models import Q, QuerySet
+from wagtail.models import Page
+
 from governance.core.redaction.permissions import restricted_pages
 from governance.documents.actions import snapshots
-from governance.models import CLOSED, Consultation, Edition, Pin, Reviewer
+from governance.models import CLOSED, Consultation, Edition, Pin, PinnedFile, Reviewer
+from governance.models.hiding import cleaned_copies
 from governance.models.hiding.hidden import withheld_parts
-from governance.models.hiding.reader import as_the_public
+from governance.models.hiding.matching import normalize_text, split_paragraphs
+from governance.models.hiding.reader import as_the_public, stored_value
 from governance.models.hiding.related_rows import by_kind
 from signpost.database.erasure import ERASED
 from signpost.dates import format_date
@@ -83,3 +87,27 @@ def can_read_answers(reviewer: Reviewer) -> bool:
     if reviewer.is_revoked or circulation.cancelled_on:
         return False
     return not validate_copy(circulation)
+
+
+@dataclass(frozen=True, slots=True)
+class RemovedContent:
+    """`paragraphs` includes the title, if that has changed."""
+
+    paragraphs: list[str]
+    files: list[PinnedFile]
+
+    def __bool__(self) -> bool:
+        return bool(self.paragraphs or self.files)
+
+
+def find_removed_content(copy: Pin) -> RemovedContent:
+    """Return the parts of the copy that are in neither the current draft nor a cleaned copy."""
+    draft = Page.objects.get(pk=copy.edition.page_id).get_latest_revision_as_object()
+
+    kept_text = normalize_text(f"{draft.title} {draft.readable_html()} {cleaned_copies.get_cleared_text(copy.pk)}")
+    paragraphs = [stored_value(copy, "title"), *split_paragraphs(stored_value(copy, "html"))]
+    removed = [paragraph for paragraph in paragraphs if normalize_text(paragraph).strip() not in kept_text]
+
+    kept_hashes = [file.sha256 for file in draft.attachments()]
+    files = copy.files.exclude(sha256__in=kept_hashes).exclude(pk__in=cleaned_copies.list_cleared_files([copy.pk]))
+    return RemovedContent(removed, list(files))

@@ -5,14 +5,14 @@ Withheld content stays in the database, and its hash stays in the chain.
 
 from collections.abc import Iterable
 
+from django.apps import apps
 from django.db import models
 from django.utils import timezone
 
 from governance.core.ledger import chain
 from governance.core.ledger.serializers import subject_of
 from governance.core.permissions import holds
-from governance.core.redaction.references import row_of
-from governance.exceptions import raise_if_errors
+from governance.exceptions import ActionError, raise_if_errors
 from governance.models import (
     AgendaItem,
     Decision,
@@ -36,6 +36,12 @@ from governance.models.hiding.versions import versions_of
 from governance.signals import record_changed
 from governance.states import GRANTING
 from signpost.errors import ErrorDetail
+
+# Labels for columns whose names are technical.
+_LABELS = {"html": "Text"}
+REMOVALS = frozenset(
+    {"withholding.made", "membership.name_withheld", "erasure.made", "item.closed", "paper.closed", "submission.closed"}
+)
 
 
 def withhold(
@@ -259,3 +265,36 @@ def send_changed_signals(subject: models.Model) -> None:
     decisions = Decision.records.all() if isinstance(subject, Membership) else Decision.records.filter(repeats)
     for pk in sorted(set(decisions.values_list("pk", flat=True))):
         record_changed.send(sender=Decision, pk=pk)
+
+
+def list_redactable_kinds() -> list[str]:
+    """Return the names of the models that can be withheld."""
+    return [name for name, kind in KINDS.items() if kind.is_redactable]
+
+
+def row_of(subject: str) -> models.Model:
+    """Return the row for a reference such as `decision:7`, or raise ActionError."""
+    name, _, number = subject.partition(":")
+    if name in list_redactable_kinds() and number.isdecimal():
+        model = apps.get_model("governance", name)
+        if row := model._base_manager.filter(pk=int(number)).first():
+            return row
+    raise ActionError(
+        [
+            ErrorDetail(
+                f"There is no record “{subject}”. Copy the reference from its page or from the audit trail.",
+                code="unknown_reference",
+            )
+        ]
+    )
+
+
+def list_column_choices(row: models.Model) -> list[tuple[str, str]]:
+    """Return (name, label) for each non-empty column that can be withheld."""
+    columns = PUBLIC_TEXT_COLUMNS.get(row._meta.model_name or "", ())
+    filled = [column for column in columns if getattr(row, column)]
+    return [(column, column_label(row, column)) for column in filled]
+
+
+def column_label(row: models.Model, column: str) -> str:
+    return _LABELS.get(column) or str(row._meta.get_field(column).verbose_name).capitalize()  # type: ignore[union-attr]

@@ -11,8 +11,8 @@ from django.utils.text import slugify
 from governance.documents.actions.editions import get_page_models
 from governance.documents.approval_status import BEGUN
 from governance.documents.drafting import actions, permissions
-from governance.documents.next_edition import remove_years, suggest_details
 from governance.documents.pages import GovernedPage
+from governance.documents.renaming import remove_years, suggest_details
 from governance.models import Body, Document, Edition
 from governance.models.hiding.reader import redacted_rows_filter
 from governance.ui.base_forms import ActionModelForm, BaseActionForm

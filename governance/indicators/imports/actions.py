@@ -14,7 +14,7 @@ from governance.core.ledger.actors import Actor
 from governance.exceptions import ActionError, raise_if_errors
 from governance.indicators import actions, forecasts
 from governance.indicators.areas import get_council, list_codes
-from governance.indicators.imports import cells
+from governance.indicators.imports import table
 from governance.indicators.imports.dfe import MAX_ERRORS
 from governance.indicators.imports.table import FigureRow
 from governance.indicators.periods import Period
@@ -135,13 +135,13 @@ class _Checker:
         if not row.value:
             return None
         indicator = self._find_indicator(row.indicator)
-        value = cells.read_value(row.value, indicator.unit)
+        value = table.read_value(row.value, indicator.unit)
         if value is None:
             self.symbol_lines.append(row.line)
             return None
         period = self._read_period(row, indicator)
         old = self.stored[indicator.pk].get(period)
-        kind = cells.read_kind(row.kind)
+        kind = table.read_kind(row.kind)
         # Otherwise last year's forecast, left in the spreadsheet, would be published as the actual.
         if old and old.value == value and not kind:
             if old.kind != Reading.Kind.ACTUAL and period.end < self.today:
@@ -158,7 +158,7 @@ class _Checker:
         for indicator in [figure.indicator, *self._list_linked(figure.indicator)]:
             # The stored figures come first, because a whole file can be in thousands.
             others = self.stored[indicator.pk] or self.uploaded[indicator.pk]
-            if doubt := cells.describe_scale_doubt(figure.new, others.values()):
+            if doubt := table.describe_scale_doubt(figure.new, others.values()):
                 return doubt
         return ""
 
@@ -218,7 +218,7 @@ class _Checker:
         earlier = next(iter(self.uploaded[indicator.pk]), None)
         is_first = not (earlier or indicator.frequency or indicator.readings.exists())
         cycle = choose_cycle(indicator, earlier) if earlier else get_cycle(indicator)
-        period = cells.read_period(row.period, cycle, is_first=is_first)
+        period = table.read_period(row.period, cycle, is_first=is_first)
         if earlier and earlier.kind != period.kind:
             raise ValueError(f"This indicator uses {earlier.kind}. Use a separate indicator for {period.kind}.")
         first_line = self.first_lines.setdefault((indicator.pk, period), row.line)

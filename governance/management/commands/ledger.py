@@ -13,7 +13,7 @@ from tqdm import tqdm
 
 from governance import verify
 from governance.audit import integrity
-from governance.core.ledger import actors, chain, checkpoints, signing_keys, triggers
+from governance.core.ledger import actors, chain, checkpoints, triggers
 from governance.decisions.actions.state import rebuild_states
 from signpost.background.mail import DirectEmailBackend
 from signpost.inputs import bounded_readers, limits
@@ -137,7 +137,7 @@ class Command(BaseCommand):
         return 0
 
     def key(self, **options: Any) -> int:
-        key = signing_keys.get_or_create_key()
+        key = checkpoints.get_or_create_key()
         self.stdout.write("Checkpoints are signed. Use this public key to verify them:")
         self.stdout.write(key.public)
         return 0

@@ -23,7 +23,7 @@ from governance.models import AgendaItem, Body, Meeting, MeetingAction, Paper, P
 from governance.models.work_programme import FROM_SCRUTINY
 from governance.rules import exempt_information
 from governance.rules.agenda import is_standing_title
-from governance.scrutiny import earlier_business
+from governance.scrutiny import selectors
 from governance.scrutiny.selectors import ScrutinyItem
 from governance.states import CALLED_OFF
 from signpost.dates import format_date
@@ -138,10 +138,10 @@ def _matters_arising(outstanding: QuerySet[MeetingAction]) -> Iterator[Part]:
 
 
 def _scrutiny_responses(meeting: Meeting) -> Iterator[Part]:
-    items = earlier_business.list_items(meeting)
+    items = selectors.list_earlier_business(meeting)
     if not items:
         return
-    as_at = timezone.localdate(earlier_business.get_cut_off(meeting))
+    as_at = timezone.localdate(selectors.get_cut_off(meeting))
     yield Heading("Responses to earlier questions and recommendations")
     yield Paragraph(f"This was the position on {format_date(as_at)}.")
     for item in items:

@@ -6,7 +6,7 @@ from typing import Any
 from django.db import transaction
 from django.utils import timezone
 
-from governance.core.redaction.removals import REMOVALS
+from governance.core.redaction.actions import REMOVALS
 from governance.meetings.packs import storage, tasks
 from governance.models import LedgerEntry, Meeting
 

@@ -3,7 +3,7 @@
 from django.urls import include, path
 from wagtail import hooks
 
-from governance.overview.editions.admin import actions, editor_list, history, home_tasks, progress, start, submit, views
+from governance.overview.editions.admin import actions, history, home_tasks, progress, start, submit, views
 from governance.overview.editions.public import history as public_history
 from governance.overview.editions.public import views as public_views
 from governance.ui import site
@@ -37,12 +37,12 @@ site.admin_urls.add(
 
 # Editors can open these without a governance role.
 _DRAFT_URLS = [
-    path("", editor_list.index, name="index"),
+    path("", progress.list_documents, name="index"),
     path("new/", start.StartView.as_view(), name="start"),
     path("<int:pk>/", progress.progress, name="progress"),
 ]
 features.admin_urls.add(path("drafts/", include((_DRAFT_URLS, "drafts"))))
-_sidebar = features.MenuGroup("register_admin_menu_item", editor_list.is_in_menu)
+_sidebar = features.MenuGroup("register_admin_menu_item", progress.is_in_menu)
 _sidebar.add("Strategies", "drafts:index", icon="doc-full", order=145)
 
 site.public_urls.add(

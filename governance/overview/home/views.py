@@ -15,7 +15,7 @@ from governance.meetings.admin.papers import my_papers
 from governance.meetings.volumes import list_supplements
 from governance.models import Appointment, Meeting, Membership, Post
 from governance.overview.next_steps.meetings import get_next_steps
-from governance.plan.admin import board_scorecard
+from governance.plan.admin import owner_views
 from governance.states import TO_COME
 from governance.ui.base import can_view_governance, get_current_person, read_only_view
 
@@ -51,7 +51,7 @@ class ScorecardPanel(Component):
     template_name = "governance/admin/overview/home/scorecard_panel.html"
 
     def get_context_data(self, parent_context: dict[str, Any]) -> dict[str, Any]:
-        return {"boards": board_scorecard.list_boards(get_current_person(parent_context["request"]))}
+        return {"boards": owner_views.list_boards(get_current_person(parent_context["request"]))}
 
 
 def add_scorecard_panel(request: HttpRequest, panels: list[Component]) -> None:

@@ -25,7 +25,7 @@ from governance.overview.next_steps import meeting_minutes, meeting_sign_off
 from governance.overview.next_steps.jobs import Job
 from governance.overview.next_steps.meeting_step import MeetingStep, Role, get_ids, list_clerks
 from governance.rules import attendance, exempt_information
-from governance.scrutiny import earlier_business
+from governance.scrutiny import selectors
 from governance.states import CALLED_OFF, HAS_MET, TO_COME, MeetingState
 from governance.ui.home_tasks import LOOK_AHEAD, LOOK_BACK
 from governance.ui.meeting_steps import Step as Tab
@@ -143,7 +143,7 @@ def _iter_preparation(progress: Progress, step: MeetingStep) -> Iterator[Meeting
     if progress.lines and (withheld := papers.list_withheld(meeting)):
         url = reverse("governance_admin:act", args=["paper", withheld[0].pk, "correct"])
         yield replace(step, job=Job.REPLACE_PAPER, url=url)
-    if progress.lines and earlier_business.find_new_responses(meeting).exists():
+    if progress.lines and selectors.find_new_responses(meeting).exists():
         url = reverse("governance_admin:act", args=["meeting", meeting.pk, "responses"])
         detail = "The published agenda does not include it."
         yield replace(step, job=Job.ADD_RESPONSES, url=url, detail=detail, group=None)

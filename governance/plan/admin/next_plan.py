@@ -16,10 +16,10 @@ from governance.indicators.values import to_number
 from governance.models import Measure, PlanYear, Risk
 from governance.models.delivery.due_dates import EXAMPLES, format_due, parse_due
 from governance.plan import carry_over, selectors, validators
-from governance.plan.actions import revisions, years
+from governance.plan.actions import years
 from governance.plan.actions.carry_over import apply_choices, validate_carry_over
+from governance.plan.admin.forms import StartPlanForm
 from governance.plan.admin.navigation import crumbs_to, detail_url, get_next_plan_label
-from governance.plan.admin.plan_forms import StartPlanForm
 from governance.plan.admin.table import ActionRow, load_rows
 from governance.plan.measures import build_trajectory
 from governance.plan.permissions import validate_unlocked
@@ -260,7 +260,7 @@ class NextPlanView(GovernanceActionView):
             started=self.started,
             is_lead=not self.blocking_errors,
             to_review=len(rounds.list_waiting(self.object)),
-            may_revise=not get_blocking_errors(revisions.validate_revision, by=self.by, year=self.object),
+            may_revise=not get_blocking_errors(years.validate_revision, by=self.by, year=self.object),
             due_examples=EXAMPLES,
             **kwargs,
         )

@@ -5,14 +5,16 @@ from typing import Any
 
 from django.core.exceptions import PermissionDenied
 from django.core.paginator import Paginator
+from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
+from django.utils import timezone
 from django.views.decorators.http import require_safe
 from wagtail.admin.auth import user_passes_test
 
 from governance.meetings.admin.papers.my_papers import ACTIONS
-from governance.models import Person, PlanAction, ProgressUpdate, ReportingRound, Risk, SubmittedUpdate
+from governance.models import Body, Person, PlanAction, PlanYear, ProgressUpdate, ReportingRound, Risk, SubmittedUpdate
 from governance.plan import selectors
 from governance.plan.actions import progress as progress_actions
 from governance.plan.admin import forms
@@ -27,6 +29,8 @@ from governance.plan.rounds.admin.forms import SignedInUpdateForm
 from governance.plan.rounds.items import Item, Subject
 from governance.plan.rounds.permissions import list_note_boards
 from governance.plan.rounds.selectors import list_private_notes
+from governance.plan.scorecard import get_scorecard
+from governance.plan.selectors import approved_years, current_year
 from governance.ui.action_view import GovernanceActionView
 from governance.ui.base import can_view_governance, get_blocking_errors, get_current_person, render_admin
 from signpost.screens.action_view import Crumb
@@ -178,3 +182,18 @@ def _crumbs(action: PlanAction, by: Person | None) -> list[Crumb]:
 
 def get_own_crumbs() -> list[Crumb]:
     return [(TITLE, reverse("plan_admin:my-actions"))]
+
+
+def list_boards(person: Person | None) -> QuerySet[Body]:
+    """Return the person's boards that oversee a plan. Any other has nothing private on its scorecard."""
+    return list_note_boards(person).filter(pk__in=PlanYear.objects.values("edition__document__overseen_by"))
+
+
+def board_scorecard(request: HttpRequest, pk: int) -> HttpResponse:
+    board = list_note_boards(get_current_person(request)).filter(pk=pk).first()
+    if board is None:
+        raise PermissionDenied("Only the board’s members and lead officer can read its scorecard.")
+    today = timezone.localdate()
+    own_plans = [year for year in approved_years(today) if year.edition.document.overseen_by_id == board.pk]
+    scorecard = get_scorecard(today, plan=current_year(today, years=own_plans), for_board=board)
+    return render_admin(request, "governance/admin/plan/scorecard.html", f"Scorecard: {board}", scorecard=scorecard)

@@ -15,7 +15,7 @@ from governance.documents import approval_status
 from governance.models import Person, PlanYear, Priority, ReportingRound
 from governance.plan import lateness, listings, measures, selectors, target_checks
 from governance.plan.actions import progress as progress_actions
-from governance.plan.actions import revisions, years
+from governance.plan.actions import years
 from governance.plan.admin.navigation import crumbs_to, get_next_plan_label
 from governance.plan.admin.table import FilterForm, export_rows, load_rows, present_table, sort_rows
 from governance.plan.exports import plan_workbook
@@ -78,7 +78,7 @@ def year(request: HttpRequest, pk: int) -> HttpResponse:
         has_rounds=rounds.list_rounds(plan_year).exists(),
         takes_updates=context["in_force"] == plan_year and plan_year.edition.state in approval_status.BEGUN,
         pending_revision=selectors.pending_revision(plan_year),
-        may_revise=not get_blocking_errors(revisions.validate_revision, by=by, year=plan_year),
+        may_revise=not get_blocking_errors(years.validate_revision, by=by, year=plan_year),
         next_plan=selectors.find_next_plan(plan_year),
         next_plan_label=get_next_plan_label(plan_year),
         completed_earlier=selectors.completed_earlier(plan),

@@ -10,8 +10,8 @@ from django.urls import URLPattern, path
 from governance.documents.actions import editions
 from governance.models import Person, PlanAction, PlanYear
 from governance.plan import selectors
-from governance.plan.actions import progress, revisions, years
-from governance.plan.admin import amendments, forms, items, owner_views, plan_forms, views
+from governance.plan.actions import progress, years
+from governance.plan.admin import amendments, forms, items, owner_views, views
 from governance.plan.admin.assign_owners import AssignOwnersView
 from governance.plan.admin.base import PlanView
 from governance.plan.admin.navigation import detail_url
@@ -39,7 +39,7 @@ class StartYearView(LedgerFormView):
 
 
 class StartPlanView(PlanView):
-    form_class = plan_forms.StartPlanForm
+    form_class = forms.StartPlanForm
     action = staticmethod(years.start_plan)
     validator = staticmethod(editions.validate_begin_edition)
     page_title = "Start a plan with other dates"
@@ -56,7 +56,7 @@ class StartPlanView(PlanView):
 class EditYearView(PlanView):
     model = PlanYear
     subject = "year"
-    form_class = plan_forms.YearForm
+    form_class = forms.YearForm
     action = staticmethod(years.edit_year)
     page_title = "Edit plan details"
     button = "Save details"
@@ -69,9 +69,9 @@ class EditYearView(PlanView):
 class ReviseView(PlanView):
     model = PlanYear
     subject = "year"
-    form_class = plan_forms.RevisionForm
-    action = staticmethod(revisions.start_revision)
-    validator = staticmethod(revisions.validate_revision)
+    form_class = forms.RevisionForm
+    action = staticmethod(years.start_revision)
+    validator = staticmethod(years.validate_revision)
     page_title = "Start a revised plan"
     button = "Start revised plan"
     success_message = "Revised plan started. Make your changes, then submit it for approval."
@@ -80,7 +80,7 @@ class ReviseView(PlanView):
 class RestartView(PlanView):
     model = PlanYear
     subject = "year"
-    form_class = plan_forms.RestartForm
+    form_class = forms.RestartForm
     action = staticmethod(years.restart_plan)
     validator = staticmethod(years.validate_restart)
     page_title = "Continue in a new draft"
@@ -127,7 +127,7 @@ class YearViewSet(LedgerViewSet):
     add_title = "Start a new year"
     add_view_class = StartYearView
     edit_path = None
-    form_class = plan_forms.StartYearForm
+    form_class = forms.StartYearForm
     list_display = ["plan", "period", "edition", "status"]
     list_export = [*list_display, "summary"]
     search_fields = ["edition__title", "summary"]

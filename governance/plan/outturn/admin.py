@@ -14,7 +14,7 @@ from governance.plan.outturn import actions, selectors
 from governance.plan.outturn.presenters import load_results
 from governance.plan.rounds import selectors as rounds
 from governance.plan.selectors import version_in_force
-from governance.reports.outturn import build_tables
+from governance.reports.plan_sections import build_outturn_tables
 from governance.ui.action_view import GovernanceActionView
 from governance.ui.base_forms import BaseActionForm, correction_reason_field
 from signpost.screens.action_view import Crumb
@@ -72,7 +72,7 @@ class PublishView(GovernanceActionView):
 def _build_preview(year: PlanYear) -> dict[str, Any]:
     with as_the_public():
         results = load_results(selectors.draft_outturn(year, timezone.localdate()))
-        tables = [(table.kind, table) for table in build_tables(results)]
+        tables = [(table.kind, table) for table in build_outturn_tables(results)]
     last_round = rounds.get_open_round(year)
     requested = rounds.list_requested(last_round) if last_round else []
     return {

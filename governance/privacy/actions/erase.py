@@ -42,7 +42,7 @@ from governance.models.hiding.matching import Edit, TextMatcher, matchers_for, n
 from governance.models.hiding.reader import unredacted
 from governance.privacy import retention
 from governance.privacy.actions.erase_row import erase_from_row
-from governance.privacy.erasure import blockers, governed, leftovers, plan, scope, wagtail_copies
+from governance.privacy.erasure import blockers, governed, leftovers, plan, scope
 from governance.privacy.erasure import blockers as erasure_blockers
 from governance.privacy.erasure import plan as erasure_plan
 from governance.privacy.erasure import scope as erasure_scope
@@ -290,9 +290,9 @@ def _erase_version(*, request: ErasureRequest, row: Model, by: Person) -> list[E
     files = plan.list_files(request, row)
     repeated = plan.list_repeats(request, row, own)
     raise_if_errors(_validate_no_holds(plan.list_other_rows(row, repeated, files)))
-    pages = wagtail_copies.list_pages_to_clear(row, is_over=plan.is_disposal(request))
+    pages = leftovers.list_pages_to_clear(row, is_over=plan.is_disposal(request))
     if scope.is_copy_of_current_draft(row):
-        wagtail_copies.delete_uncleaned_drafts(row, scope.get_words_to_erase_elsewhere(own))
+        leftovers.delete_uncleaned_drafts(row, scope.get_words_to_erase_elsewhere(own))
     # Find the uploads now, while the drafts still refer to them and their bytes can be compared.
     hashes = {item.sha256 for item in files if isinstance(item, KeptFile | PinnedFile)}
     uploads = attachments.find_documents(hashes)
@@ -307,9 +307,9 @@ def _erase_version(*, request: ErasureRequest, row: Model, by: Person) -> list[E
             erase_from_row(request=request, row=target.row, edits=_list_edits(target), by=by, sha256=sha256)
         )
     for page in pages:
-        wagtail_copies.clear_page(type(page)._base_manager.get(pk=page.pk))
+        leftovers.clear_page(type(page)._base_manager.get(pk=page.pk))
     for upload in uploads:
-        wagtail_copies.delete_upload(upload)
+        leftovers.delete_upload(upload)
     files_erased.send(sender=Erasure, hashes=hashes)
     leftovers.queue_deletion(map(storage.path, hashes))
     return receipts
@@ -348,7 +348,7 @@ def _list_edits(target: ErasureTarget) -> dict[Cell, Sequence[Edit]]:
     for cell in cells:
         if is_snapshot_gone and cell.model is Revision and isinstance(target.row, Pin):
             is_content = cell.field.name == "content"
-            blank = json.dumps(wagtail_copies.build_blank_content(target.row)) if is_content else ERASED
+            blank = json.dumps(leftovers.build_blank_content(target.row)) if is_content else ERASED
             edits[cell] = [Edit(0, len(cell.text), blank)]
         elif cell.text in target.words and cell.model is type(target.row):
             edits[cell] = [Edit(0, len(cell.text), ERASED)]

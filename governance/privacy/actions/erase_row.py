@@ -21,7 +21,7 @@ from governance.models.bodies import new_salt
 from governance.models.hiding.columns import SLUG_COLUMN
 from governance.models.hiding.matching import Edit, apply_edits, drop_overlaps
 from governance.models.hiding.reader import neutral_slug, unredacted
-from governance.privacy.erasure import wagtail_copies
+from governance.privacy.erasure import leftovers
 from governance.privacy.erasure.cells import Cell, write_cell
 from governance.signals import record_changed
 from signpost.database.erasure import ERASED
@@ -47,7 +47,7 @@ def erase_from_row(
     chain.save_with_entry(receipt, action="erasure.made", by=by)
     slug_cells = [cell for cell in edits if type(cell.row) is type(row) and cell.field.name == SLUG_COLUMN]
     if isinstance(row, Edition) and any(type(cell.row) is Page and cell.field.name == "slug" for cell in edits):
-        wagtail_copies.delete_redirects(row.page)
+        leftovers.delete_redirects(row.page)
 
     with declare_actor(actor_reference(by)), erasure_triggers.declare_erasure(subject):
         for cell in edits.keys() - slug_cells:

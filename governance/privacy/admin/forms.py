@@ -1,5 +1,7 @@
 """Forms for subject access searches, erasure, disposal and legal holds."""
 
+from collections.abc import Sequence
+from itertools import groupby
 from typing import Any
 
 from django import forms
@@ -9,15 +11,15 @@ from django.utils.html import format_html, strip_tags
 from django.utils.text import Truncator
 
 from governance.core.ledger.serializers import subject_of
-from governance.core.redaction.references import column_label
+from governance.core.redaction.actions import column_label
 from governance.models import Body, Edition, ErasureRequest, KeptFile, Pin, PinnedFile, RetentionRule
 from governance.models.hiding.columns import text_columns
 from governance.models.hiding.hidden import withheld_parts
-from governance.privacy.admin.mentions import MentionsField
+from governance.privacy.actions.erase import MENTIONS_CHANGED
 from governance.privacy.erasure import blockers as erasure_blockers
 from governance.privacy.erasure import plan as erasure_plan
 from governance.privacy.erasure import scope as erasure_scope
-from governance.privacy.erasure.mentions import MIN_NAME_LENGTH, merge_mentions
+from governance.privacy.erasure.mentions import MIN_NAME_LENGTH, Mention, merge_mentions
 from governance.privacy.erasure.scope import ErasureTarget
 from governance.privacy.retention import DueForDisposal
 from governance.ui.base_forms import BaseActionForm, ReasonForm
@@ -225,3 +227,24 @@ class DisposalBatchForm(TextLimitsMixin, forms.Form):
     def chosen(self) -> list[Any]:
         chosen = self.due if self.cleaned_data["every"] else self.cleaned_data["rows"]
         return [self.due[subject].row for subject in chosen]
+
+
+class _MentionsWidget(forms.CheckboxSelectMultiple):
+    template_name = "governance/admin/privacy/_mentions.html"
+    mentions: Sequence[Mention] = ()
+
+    def get_context(self, name: str, value: Any, attrs: dict[str, Any] | None) -> dict[str, Any]:
+        records = [(record, list(group)) for record, group in groupby(self.mentions, lambda mention: mention.record)]
+        return {"name": name, "ticked": set(value or ()), "records": records}
+
+
+class MentionsField(forms.MultipleChoiceField):
+    """Its value is the keys of the ticked mentions."""
+
+    widget = _MentionsWidget
+    default_error_messages = {"required": "Tick the mentions to erase.", "invalid_choice": str(MENTIONS_CHANGED)}
+
+    def __init__(self, mentions: Sequence[Mention], **options: Any) -> None:
+        options.setdefault("label", "Mentions to erase")
+        super().__init__(choices=[(mention.key, "") for mention in mentions if not mention.advice], **options)
+        self.widget.mentions = mentions

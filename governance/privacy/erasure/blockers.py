@@ -5,8 +5,7 @@ from collections.abc import Collection, Iterator
 from django.db.models import Model, Q
 from django.utils import timezone
 
-from governance.coproduction.consultations.permissions import NOT_CLEANED
-from governance.coproduction.consultations.removed_content import find_removed_content
+from governance.coproduction.consultations.permissions import NOT_CLEANED, find_removed_content
 from governance.core.ledger.serializers import subject_of
 from governance.decisions import selectors as decision_selectors
 from governance.models import (

@@ -7,7 +7,7 @@ from typing import TypeGuard
 from django.apps import apps
 from django.db.models import ForeignKey, Model
 
-from governance.coproduction.consultations.removed_content import find_removed_content
+from governance.coproduction.consultations.permissions import find_removed_content
 from governance.core.ledger import registry as ledger_registry
 from governance.core.ledger.serializers import subject_of
 from governance.models import (

@@ -17,7 +17,7 @@ from governance.core.redaction.permissions import can_open_files
 from governance.exceptions import ActionError
 from governance.meetings.admin.context import parts
 from governance.models import BoardReport, Person
-from governance.reports import actions, annex, briefing_note, formats, highlight, inspection_pack, pack_index, selectors
+from governance.reports import actions, annex, briefing_note, formats, highlight, inspection_pack, selectors
 from governance.reports.admin.forms import AsAtForm, AttachForm
 from governance.ui import base
 from governance.ui.base import get_current_person
@@ -166,7 +166,7 @@ def _get_date(request: HttpRequest, report: BoardReport | None) -> date | None:
 
 
 def _build(report: BoardReport | None, as_at: date) -> Outline:
-    return BUILDERS[BoardReport.Kind(report.kind)](report, as_at) if report else pack_index.build_summary(as_at)
+    return BUILDERS[BoardReport.Kind(report.kind)](report, as_at) if report else inspection_pack.build_summary(as_at)
 
 
 def _back_with_error(request: HttpRequest, error: str) -> HttpResponse:

@@ -6,7 +6,7 @@ from governance.indicators.changes import describe_growth
 from governance.indicators.series import Series
 from governance.indicators.values import TOTAL_UNITS
 from governance.plan.scorecard import Scorecard
-from governance.reports import scorecard, sections
+from governance.reports import plan_sections, sections
 from governance.reports.note.paragraphs import GeneratedParagraph
 
 
@@ -21,19 +21,19 @@ def local(all_series: Sequence[Series]) -> Iterator[GeneratedParagraph]:
 def budgets(current: Scorecard) -> Iterator[GeneratedParagraph]:
     if text := "\n".join(current.budget_sentences):
         yield GeneratedParagraph(
-            "local-budgets", "Budget and spending", text, sources=scorecard.list_budget_sources(current)
+            "local-budgets", "Budget and spending", text, sources=plan_sections.list_budget_sources(current)
         )
 
 
 def tabulate_scorecard(current: Scorecard) -> Iterator[GeneratedParagraph]:
-    if tables := scorecard.build_tables(current):
-        text = f"Scorecard: {scorecard.describe(current)}"
+    if tables := plan_sections.build_scorecard_tables(current):
+        text = f"Scorecard: {plan_sections.describe_scorecard_row(current)}"
         yield GeneratedParagraph(
             "appendix-scorecard",
             "Appendix: scorecard",
             text,
             exhibits=tables,
-            sources=scorecard.list_row_sources(current),
+            sources=plan_sections.list_row_sources(current),
         )
 
 

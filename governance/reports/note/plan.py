@@ -16,7 +16,7 @@ from governance.plan import selectors as plan_selectors
 from governance.plan.outturn import selectors as outturns
 from governance.plan.outturn.presenters import load_results
 from governance.plan.progress import ActionProgress, Status
-from governance.reports import attention, outturn, sections, selectors
+from governance.reports import attention, plan_sections, sections, selectors
 from governance.reports.note.paragraphs import GeneratedParagraph
 from signpost.exports.outline import Table
 
@@ -122,9 +122,9 @@ def _origins(priorities: Sequence[Priority]) -> Iterator[str]:
 
 
 def describe_outturn(year: PlanYear, as_at: date) -> Iterator[GeneratedParagraph]:
-    results = outturn.load_as_at(year, as_at)
+    results = plan_sections.load_outturn_as_at(year, as_at)
     links = {"outturn": sections.url_of(results.outturn)} if results.published_on else {}
-    summary = outturn.summarise(results)
+    summary = plan_sections.summarise_outturn(results)
     if results.actions:
         summary += " The appendix says what happened to each action."
     yield GeneratedParagraph("local-outturn", "Outturn of the last plan", summary, links)
@@ -133,7 +133,7 @@ def describe_outturn(year: PlanYear, as_at: date) -> Iterator[GeneratedParagraph
         yield GeneratedParagraph("local-late", "Actions that are still late", sections.bulleted(lead, late))
     elif results.by_outcome.keys() & {Outcome.CARRIED, Outcome.UNFINISHED}:
         yield GeneratedParagraph("local-late", "Actions that are still late", "None of its actions is still late.")
-    if tables := tuple(outturn.build_tables(results)):
+    if tables := tuple(plan_sections.build_outturn_tables(results)):
         sources = sections.list_figure_sources(progress.indicator.pk for progress in results.measures)
         yield GeneratedParagraph(
             "appendix-outturn", "Appendix: outturn of the last plan", exhibits=tables, sources=sources

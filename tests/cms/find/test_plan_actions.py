@@ -2,7 +2,7 @@
 
 from governance.core.redaction.actions import withhold
 from governance.models import Post, Seat
-from governance.plan.actions import progress, revisions
+from governance.plan.actions import progress, years
 from tests.cms.find.support import create_user, find
 from tests.factories import governance as making
 from tests.governance.conftest import initial_data, plan
@@ -22,7 +22,7 @@ def test_only_published_progress_is_found_including_an_earlier_editions(initial_
     progress.remove_update(update=publish("Foxtail"), by=cast.lead)
     withhold(subject=publish("Foxberry"), ground="personal", by=making.council_officer(Post.MONITORING_OFFICER))
     assert send(text="Foxglove", private_note="Foxhole").status_code == 302
-    approval_rounds.adopt(cast, revisions.start_revision(year=plan.year, reason="Targets.", by=cast.lead).edition)
+    approval_rounds.adopt(cast, years.start_revision(year=plan.year, reason="Targets.", by=cast.lead).edition)
 
     for user in (create_user("Governance officer"), create_user("Editor")):
         [result] = find(user, "childrens hub speech", "actions")["actions"]

@@ -2,7 +2,7 @@ from datetime import date
 
 import pytest
 
-from governance.documents.next_edition import suggest_details
+from governance.documents.renaming import suggest_details
 from governance.models import Document, Edition
 
 

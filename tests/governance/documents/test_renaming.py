@@ -5,7 +5,7 @@ import pytest
 from governance.audit import integrity
 from governance.core.redaction.actions import withhold
 from governance.documents.actions import editions
-from governance.documents.next_edition import remove_years
+from governance.documents.renaming import remove_years
 from governance.exceptions import ActionError
 from governance.models import Post, Withholding
 from tests.errors import raises_code

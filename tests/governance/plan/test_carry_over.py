@@ -12,7 +12,7 @@ from governance.models import Measure, PlanYear
 from governance.models.delivery.due_dates import format_due, parse_due
 from governance.overview.discard.actions import discard_draft
 from governance.plan import carry_over, measures, selectors, snapshot
-from governance.plan.actions import content, progress, revisions, years
+from governance.plan.actions import content, progress, years
 from tests.errors import raises_code
 from tests.governance.support import approval_rounds
 from tests.governance.support.plans import on_day
@@ -72,7 +72,7 @@ def test_carrying_late_work_over_does_not_put_it_on_track(cast, old):
 
 @pytest.mark.slow
 def test_the_first_due_date_and_status_survive_revisions_and_a_second_year(cast, old):
-    revised = revisions.start_revision(year=old.year, reason="Delay.", by=cast.lead)
+    revised = years.start_revision(year=old.year, reason="Delay.", by=cast.lead)
     action = content.edit_item(item=list_actions(revised)[0].action, changes={"due_on": date(2081, 7, 1)}, by=cast.lead)
     approval_rounds.adopt(cast, revised.edition)
     progress.add_update(action=action, status="amber", text="Slow.", by=cast.lead)
@@ -80,7 +80,7 @@ def test_the_first_due_date_and_status_survive_revisions_and_a_second_year(cast,
         second = years.start_next_plan(previous=old.year, by=cast.lead)
         approval_rounds.adopt(cast, second.edition)
     with on_day(2082, 6, 10):
-        approval_rounds.adopt(cast, revisions.start_revision(year=second, reason="More.", by=cast.lead).edition)
+        approval_rounds.adopt(cast, years.start_revision(year=second, reason="More.", by=cast.lead).edition)
         [copy] = list_actions(years.start_next_plan(previous=second, by=cast.lead))
 
     assert copy.action.carried_note == "Carried over from 2081/82, first due 19 December 2080"

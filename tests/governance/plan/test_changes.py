@@ -19,7 +19,7 @@ from governance.meetings.actions.papers import publish_papers
 from governance.models import Indicator, Post
 from governance.models.submissions import Access
 from governance.plan import measures, selectors
-from governance.plan.actions import amendments, content, progress, revisions
+from governance.plan.actions import amendments, content, progress, years
 from governance.plan.blocks import PlanPriorityBlock
 from governance.reports import sections
 from governance.rules.types import Privacy
@@ -97,12 +97,12 @@ def test_a_withdrawn_action_leaves_its_owners_list_until_it_is_reinstated(plan, 
 
 def test_a_revised_edition_takes_over_on_approval_and_keeps_progress_and_links(cast, client, plan, why):
     progress.add_update(action=plan.action, status="amber", text="Four employers so far.", by=cast.lead)
-    revised = revisions.start_revision(year=plan.year, **why)
+    revised = years.start_revision(year=plan.year, **why)
     content.edit_item(item=revised.priorities.get(), changes={"title": "Work and independence"}, by=cast.lead)
     url = plan.priority.get_absolute_url()
     assert "Work and independence" not in client.get(url).text
     with raises_code(ActionError, "revision_exists"):
-        revisions.start_revision(year=plan.year, **why)
+        years.start_revision(year=plan.year, **why)
 
     approval_rounds.adopt(cast, revised.edition)
 
@@ -118,7 +118,7 @@ def test_a_revised_edition_puts_earlier_amendments_to_the_boards(cast, plan, why
     amendments.reschedule_action(action=add(plan, why), due_on=days_in(plan, 9), **why)
     amendments.withdraw_action(action=plan.action, **why)
 
-    edition = approval_rounds.adopt(cast, revisions.start_revision(year=plan.year, **why).edition)
+    edition = approval_rounds.adopt(cast, years.start_revision(year=plan.year, **why).edition)
 
     html = approval_status.adopted_pin(edition).html
     assert "Due 10 September" in html
@@ -129,7 +129,7 @@ def test_a_revised_edition_puts_earlier_amendments_to_the_boards(cast, plan, why
 
 def test_amendments_made_while_a_revision_is_drafted_carry_over(cast, plan, why):
     second = add(plan, why)
-    revised = revisions.start_revision(year=plan.year, **why)
+    revised = years.start_revision(year=plan.year, **why)
     add(plan, why, "Open a café")
     for action in (plan.action, second):
         amendments.reschedule_action(action=action, due_on=days_in(plan, 5), **why)
@@ -163,7 +163,7 @@ def test_a_priority_with_a_complete_action_has_started(cast, plan, why):
 
 @pytest.mark.parametrize("version", [0, 1])
 def test_redacting_an_action_reaches_every_edition(cast, client, plan, why, version):
-    revised = approval_rounds.adopt(cast, revisions.start_revision(year=plan.year, **why).edition)
+    revised = approval_rounds.adopt(cast, years.start_revision(year=plan.year, **why).edition)
     subject = plan.action.versions()[version]
 
     withhold(subject=subject, part="", ground="personal", by=council_officer(Post.MONITORING_OFFICER))
@@ -174,7 +174,7 @@ def test_redacting_an_action_reaches_every_edition(cast, client, plan, why, vers
 
 
 def reword(plan, why):
-    revised = revisions.start_revision(year=plan.year, **why)
+    revised = years.start_revision(year=plan.year, **why)
     content.edit_item(item=plan.action.versions().last(), changes={"title": "Keep supported internships"}, by=why["by"])
     return revised.edition
 
@@ -207,17 +207,17 @@ def test_a_paper_is_not_compared_with_an_exempt_edition(cast, plan, why):
     approval_rounds.decide(cast, exempt, public_wording="Approved.")
     approval_rounds.decide(cast, exempt, public_wording="Approved.")
 
-    paper = publish_paper(cast, revisions.start_revision(year=exempt.plan_year, **why).edition)
+    paper = publish_paper(cast, years.start_revision(year=exempt.plan_year, **why).edition)
 
     assert papers.difference(paper).before.edition == plan.year.edition
 
 
 def test_a_revised_target_is_shown_beside_the_first_one(cast, client, plan, why):
     waits = save_indicator(indicator=Indicator(title="Waits", slug="waits", unit="number"), by=cast.lead)
-    first = revisions.start_revision(year=plan.year, **why)
+    first = years.start_revision(year=plan.year, **why)
     content.add_measure(priority=first.priorities.get(), indicator=waits, baseline=70, target=18, by=cast.lead)
     approval_rounds.adopt(cast, first.edition)
-    eased = revisions.start_revision(year=first, **why)
+    eased = years.start_revision(year=first, **why)
     [unchanged] = measures.for_priority(eased.priorities.get())
     assert not unchanged.is_revised
 
@@ -259,7 +259,7 @@ def test_a_correction_needs_the_lead_to_confirm_the_meaning(cast, plan, why):
 
 
 def test_a_correction_reaches_a_revision_unless_it_was_reworded(cast, plan, why):
-    copy = revisions.start_revision(year=plan.year, **why).priorities.get().actions.get()
+    copy = years.start_revision(year=plan.year, **why).priorities.get().actions.get()
     content.edit_item(item=copy, changes={"description": "Reworded."}, by=cast.lead)
 
     correct(plan, why, description="Corrected.")
@@ -271,7 +271,7 @@ def test_a_correction_reaches_a_revision_unless_it_was_reworded(cast, plan, why)
 @pytest.mark.parametrize("noun", ["priority", "milestone"])
 def test_a_priority_or_milestone_is_corrected_like_an_action(noun, client, plan, why):
     item = getattr(plan, noun)
-    revisions.start_revision(year=plan.year, **why)
+    years.start_revision(year=plan.year, **why)
 
     for title in ("Redy for work", "Ready for work"):
         amendments.correct_item(item=item, title=title, is_meaning_unchanged=True, **why)

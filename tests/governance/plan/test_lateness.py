@@ -9,10 +9,10 @@ from openpyxl import load_workbook
 
 from governance.models import BoardReport
 from governance.plan import selectors
-from governance.plan.actions import amendments, progress, revisions
+from governance.plan.actions import amendments, progress, years
 from governance.plan.admin.table import export_rows, load_rows
 from governance.plan.lateness import count_late_in_plan
-from governance.reports import briefing_note, highlight, pack_index
+from governance.reports import briefing_note, highlight, inspection_pack
 from governance.reports.actions import save_report
 from signpost.exports.outline import as_text
 from signpost.exports.to_xlsx import HEADING_ROW
@@ -66,7 +66,7 @@ def test_a_rescheduled_action_is_still_late_but_its_colour_follows_the_new_date(
 
 
 def test_a_revised_edition_keeps_the_date_first_promised(cast, year, rescheduled):
-    revised = revisions.start_revision(year=year, reason="New dates.", by=cast.lead)
+    revised = years.start_revision(year=year, reason="New dates.", by=cast.lead)
     approval_rounds.adopt(cast, revised.edition)
 
     [late] = count(revised).actions
@@ -93,7 +93,7 @@ def test_every_screen_and_report_gives_the_same_count(cast, year, action, resche
     texts = {
         "highlight report": as_text(highlight.build(report, today)),
         "briefing note": as_text(briefing_note.build(report, today)),
-        "inspection summary": as_text(pack_index.build_summary(today)),
+        "inspection summary": as_text(inspection_pack.build_summary(today)),
         "plan": officers.words(lead.get(reverse("plan_admin:year", args=[year.pk]))),
         "tracker": officers.words(lead.get(reverse("governance_admin:editions"))),
     }

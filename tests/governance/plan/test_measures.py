@@ -16,7 +16,7 @@ from governance.indicators.periods import list_periods
 from governance.models import LedgerPayload, Measure, Post, ReportingRound
 from governance.models.hiding.reader import as_the_public
 from governance.plan import measures
-from governance.plan.actions import content, revisions, years
+from governance.plan.actions import content, years
 from governance.plan.rounds.actions import rounds
 from governance.privacy.actions import erase
 from tests.errors import raises_code
@@ -76,7 +76,7 @@ def test_next_years_copy_moves_the_targets(cast, year):
 def test_a_revised_edition_keeps_the_targets(cast, measure, year):
     approval_rounds.adopt(cast, year.edition)
 
-    [copy] = measures.list_measures(revisions.start_revision(year=year, reason="New funding.", by=cast.lead))
+    [copy] = measures.list_measures(years.start_revision(year=year, reason="New funding.", by=cast.lead))
 
     assert (copy.direction, copy.interim_targets) == ("higher", measure.interim_targets)
 

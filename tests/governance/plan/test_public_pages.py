@@ -9,7 +9,7 @@ from django.utils import timezone
 from cms.launch.demo.dates import as_of
 from governance.indicators.actions import save_indicator
 from governance.models import Decision, Indicator, PlanYear, ReportingRound
-from governance.plan.actions import amendments, content, progress, revisions
+from governance.plan.actions import amendments, content, progress, years
 from governance.plan.blocks import PlanPriorityBlock
 from governance.plan.public.presenters import Overview, Timeline
 from governance.plan.rounds.actions import rounds
@@ -176,7 +176,7 @@ def test_a_status_that_is_carried_over_is_marked_until_there_is_a_new_update(rea
 
 def test_a_revised_plan_keeps_its_history_and_links_to_each_edition(client, read, cast, initial_data):
     first = initial_data["longer"]
-    revised = revisions.start_revision(year=first, reason="Inspectors asked for more.", by=cast.lead)
+    revised = years.start_revision(year=first, reason="Inspectors asked for more.", by=cast.lead)
     assert "Inspectors" not in read(first)
 
     approval_rounds.adopt(cast, revised.edition)

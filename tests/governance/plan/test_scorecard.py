@@ -13,7 +13,7 @@ from governance.meetings.admin.papers.my_papers import PAPERS
 from governance.models import Indicator, LedgerEntry
 from governance.plan.actions import content
 from governance.plan.scorecard import get_scorecard
-from governance.reports.scorecard import build_tables
+from governance.reports.plan_sections import build_scorecard_tables
 from search.models import LoadedTable
 from tests.governance.indicators.tables import BY, ENGLAND, load, load_similar, row, set_council
 from tests.governance.support import approval_rounds, plans
@@ -115,7 +115,7 @@ def test_a_cell_with_no_figure_says_why(client, rows, change, england):
     score(*rows)
     expected = (change, "Not set", "Too few figures", england)
 
-    assert build_tables(get_scorecard(RELEASED_ON))[0].rows[0][2:] == expected
+    assert build_scorecard_tables(get_scorecard(RELEASED_ON))[0].rows[0][2:] == expected
     assert "{} Target {} Similar councils {} England {}".format(*expected) in words(client.get("/plan/indicators/"))
 
 

@@ -16,7 +16,7 @@ from governance.exceptions import ActionError
 from governance.indicators.actions import save_indicator
 from governance.models import Document, Edition, Indicator, Post, Priority, Withholding
 from governance.plan import measures, selectors
-from governance.plan.actions import carry_over, content, progress, revisions, years
+from governance.plan.actions import carry_over, content, progress, years
 from governance.plan.actions.strategy import link_plan
 from governance.plan.outturn.actions import publish_outturn
 from governance.plan.strategy import PublicStrategy, choose_public_titles, section_key
@@ -175,7 +175,7 @@ def test_our_plan_opens_the_chosen_plan_with_the_others_below(client, plan, link
 
 @pytest.mark.slow
 def test_a_match_reaches_a_revision_that_has_already_started(cast, plan, link):
-    revised = revisions.start_revision(year=plan.year, reason="New money.", by=cast.lead)
+    revised = years.start_revision(year=plan.year, reason="New money.", by=cast.lead)
 
     link(plan.year)
 

@@ -14,7 +14,7 @@ from governance.models.hiding.reader import as_the_public
 from governance.plan import measures, target_checks
 from governance.plan.actions import content, progress, years
 from governance.plan.blocks import PlanPriorityBlock
-from governance.reports import highlight, pack_index, pack_pages
+from governance.reports import highlight, inspection_pack, pack_pages
 from governance.reports import selectors as report_selectors
 from signpost.exports.outline import as_text
 from tests.governance.indicators.tables import load, row
@@ -111,7 +111,7 @@ def test_a_green_priority_says_that_its_measure_is_not_on_course(cast, plan, app
     pack = as_text(pack_pages.plan(report_selectors.plan_year(today), today))
     texts = [
         pack,
-        as_text(pack_index.build_summary(today)),
+        as_text(inspection_pack.build_summary(today)),
         as_text(highlight.build(BoardReport(body=cast.board, title="Progress", as_at=today), today)),
         PlanPriorityBlock().snapshot_value({"priority": plan.priority.key})["status_label"],
         strip_tags(client.get(reverse("plan_admin:year", args=[approved.pk])).text),

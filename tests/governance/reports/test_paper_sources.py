@@ -16,7 +16,7 @@ from governance.meetings.actions import agenda, papers, private_session, schedul
 from governance.meetings.paper_sources.actions import review_papers
 from governance.meetings.paper_sources.selectors import find_papers_to_review
 from governance.models import Access, BoardReport, Indicator, LedgerEntry, Reading
-from governance.reports import actions, briefing_note, formats, highlight, pack_index
+from governance.reports import actions, briefing_note, formats, highlight, inspection_pack
 from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.factories.governance import BY
@@ -28,7 +28,7 @@ COVENTRY = Area("E08000026", "Coventry")
 BUILDERS = {
     "highlight": lambda board, day: highlight.build(save(board, BoardReport.Kind.HIGHLIGHT, as_at=day), day),
     "note": lambda board, day: briefing_note.build(save(board, as_at=day), day),
-    "inspection": lambda board, day: pack_index.build_summary(day),
+    "inspection": lambda board, day: inspection_pack.build_summary(day),
 }
 
 

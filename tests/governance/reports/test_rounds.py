@@ -18,20 +18,11 @@ from governance.indicators import actions as indicator_actions
 from governance.indicators.areas import Area
 from governance.indicators.periods import parse_period
 from governance.models import BoardReport, Body, Indicator, PlanAction, PlanYear, ProgressUpdate, Reading
-from governance.plan.actions import amendments, content, progress, revisions, years
+from governance.plan.actions import amendments, content, progress, years
 from governance.plan.rounds.actions import rounds, updates
-from governance.reports import (
-    actions,
-    briefing_note,
-    formats,
-    highlight,
-    inspection_pack,
-    pack_index,
-    pack_pages,
-    selectors,
-)
+from governance.reports import actions, briefing_note, formats, highlight, inspection_pack, pack_pages, selectors
+from governance.reports.plan_sections import SCORECARD_COLUMNS
 from governance.reports.round_status import describe_direction
-from governance.reports.scorecard import COLUMNS
 from signpost.dates import format_date
 from signpost.exports.letterhead import Letterhead
 from signpost.exports.outline import Table, as_text
@@ -184,7 +175,7 @@ def test_later_changes_reach_the_next_report_and_never_this_one(cast, year):
     indicator.title = body.name = "Renamed"
     indicator_actions.save_indicator(indicator=indicator, by=BY)
     registers.save_record(row=body, by=BY)
-    revised = revisions.start_revision(year=year, reason="After the inspection.", by=cast.lead)
+    revised = years.start_revision(year=year, reason="After the inspection.", by=cast.lead)
     content.edit_item(item=revised.priorities.get(), changes={"title": "Skills"}, by=BY)
     approval_rounds.adopt(cast, revised.edition)
     same_round = write(cast)
@@ -275,9 +266,11 @@ def test_the_scorecard_has_the_same_rows_in_each_report_and_on_the_page(cast, ye
     today = timezone.localdate()
     report = write(cast)
     note = BoardReport(kind=BoardReport.Kind.BRIEFING_NOTE, body=cast.board, title="Progress", as_at=today)
-    outlines = [build(report), briefing_note.build(note, today), pack_index.build_summary(today)]
+    outlines = [build(report), briefing_note.build(note, today), inspection_pack.build_summary(today)]
 
-    tables = [[part for part in outline.parts if getattr(part, "columns", ()) == COLUMNS] for outline in outlines]
+    tables = [
+        [part for part in outline.parts if getattr(part, "columns", ()) == SCORECARD_COLUMNS] for outline in outlines
+    ]
 
     assert tables[0] == tables[1] == tables[2]
     measured, unmeasured = tables[0][0].rows
@@ -306,7 +299,7 @@ def test_each_report_judges_a_figure_by_its_own_plans_target(cast, year):
     assert list_verdicts(highlight.build(on_date, today), "Staff trained") == ["On course", "On course"]
     assert list_verdicts(briefing_note.build(on_date, today), "Staff trained") == ["On course"]
     assert "“Reform plan" in as_text(briefing_note.build(on_date, today)).partition("Targets are from")[2]
-    assert f"Scorecard, with the targets of “{main.year}”" in as_text(pack_index.build_summary(today))
+    assert f"Scorecard, with the targets of “{main.year}”" in as_text(inspection_pack.build_summary(today))
 
 
 def test_a_report_opens_with_what_needs_attention_and_does_not_repeat_it(cast, year):

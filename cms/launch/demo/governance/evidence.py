@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from cms.launch.demo.governance.steps import COMMAND, get_person
 from governance.documents.actions import editions
-from governance.documents.next_edition import suggest_details
+from governance.documents.renaming import suggest_details
 from governance.evidence import actions
 from governance.models import Edition, Indicator, InspectionCriterion, Judgement, NationalDocument, Priority
 

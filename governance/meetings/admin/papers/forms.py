@@ -15,7 +15,7 @@ from governance.meetings.papers import current_papers, is_repeated
 from governance.models import Access, AgendaItem, Meeting, Paper
 from governance.reports.selectors import list_notes_with_clerk
 from governance.rules import exempt_information
-from governance.scrutiny.earlier_business import find_new_responses
+from governance.scrutiny.selectors import find_new_responses
 from governance.ui.base_forms import BaseActionForm, ReasonForm
 from governance.ui.fields import build_file_field, textarea
 from signpost.hidden_content.forms import HiddenContentMixin

@@ -1,15 +1,16 @@
 """The draft's Co-production tab: each comment beside its answers, and the ways to ask for more."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from functools import cached_property
 from typing import Any
 
 from django.db.models import Count, Q
+from django.utils.html import format_html
 
 from governance.approvals.admin.next_steps import workshop_links
 from governance.approvals.workshops import actions as workshop_actions
 from governance.audit import timeline
 from governance.coproduction import selectors
-from governance.coproduction.admin.changed_sections import ChangedSection, ChangedSections
 from governance.coproduction.admin.readable import get_editions, list_readable_comments
 from governance.coproduction.comments import Comment
 from governance.coproduction.consultations.actions.circulations import validate_send_answers
@@ -17,11 +18,64 @@ from governance.coproduction.consultations.admin.circulations import get_circula
 from governance.coproduction.consultations.admin.forms import get_drafts_led_by
 from governance.coproduction.consultations.permissions import validate_shareable
 from governance.coproduction.consultations.selectors import list_comment_answers
+from governance.coproduction.sections import find_section
 from governance.core.permissions import validate_document_lead
 from governance.core.redaction.private_answers import can_read_private
-from governance.models import ConsultationComment, FeedbackTheme
+from governance.documents.draft_diff import preview_snapshot
+from governance.models import ConsultationComment, Edition, FeedbackTheme, Pin, Workshop
+from governance.models.hiding.reader import is_field_withheld
 from governance.overview.editions.admin.facts import EditionFacts
 from governance.ui.base import get_blocking_errors
+from signpost.comparison.changes import Comparison
+from signpost.comparison.engine import compare_html
+
+
+@dataclass(frozen=True, slots=True)
+class ChangedSection:
+    """The section as it is now. There is no `comparison` if the comment was not made on a fixed copy."""
+
+    html: str
+    comparison: Comparison | None = None
+
+
+@dataclass
+class ChangedSections:
+    """One draft's changed sections. The caller checks that its reader may read the draft."""
+
+    edition: Edition
+    _found: dict[tuple[Pin | None, str], ChangedSection | None] = field(default_factory=dict)
+
+    @cached_property
+    def _draft(self) -> Pin | None:
+        return preview_snapshot(self.edition)
+
+    def find(self, comment: Comment, answer: FeedbackTheme) -> ChangedSection | None:
+        if answer.response_type != FeedbackTheme.ResponseType.DID or not answer.section:
+            return None
+        key = (_get_copy(comment), answer.section)
+        if key not in self._found:
+            self._found[key] = self._compare(*key)
+        return self._found[key]
+
+    def _compare(self, copy: Pin | None, name: str) -> ChangedSection | None:
+        now = find_section(self._draft.html, name) if self._draft else None
+        if now is None:
+            return None
+        if copy is None or is_field_withheld(copy, "html"):
+            return ChangedSection(now.html)
+        title = format_html("<h2>{}</h2>", name)
+        earlier = find_section(copy.html, name) or find_section(copy.html, now.path)
+        before = earlier.html if earlier else ""
+        return ChangedSection(now.html, compare_html(f"{title}{before}", f"{title}{now.html}"))
+
+
+def _get_copy(comment: Comment) -> Pin | None:
+    """Return the text that the comment was made on."""
+    if isinstance(comment.record, ConsultationComment):
+        return comment.record.consultation.pin
+    if isinstance(comment.record, Workshop):
+        return comment.record.pin
+    return None
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,27 +1,38 @@
-"""An editor's view of a draft. It has the route as the public would see it, or the expected one, and no other governance data."""
+"""An editor's screens: the list of strategies, and a draft's progress.
 
+A draft shows its route as the public would see it, or the expected one, and no other governance data.
+"""
+
+from collections import defaultdict
 from collections.abc import Iterator
 from functools import partial
 from typing import Any
 
+from django.contrib.auth import get_user_model
 from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils import timezone
-from django.views.decorators.http import require_http_methods
+from django.views.decorators.http import require_http_methods, require_safe
+from wagtail.admin.auth import user_passes_test
 from wagtail.admin.ui.components import Component
 from wagtail.models import Page
 from wagtail.permissions import policy_registry
 
 from governance.coproduction.admin import open_comments
+from governance.core.redaction.permissions import can_read_draft, redactor_for
 from governance.documents import approval_status
+from governance.documents.actions.editions import get_page_models
 from governance.documents.drafting import actions, permissions, selectors
-from governance.models import Edition
+from governance.documents.review_dates import UNDER_WAY
+from governance.models import Document, Edition
 from governance.overview.editions.admin.facts import EditionFacts, list_route_steps, load_facts
 from governance.overview.next_steps import editions as edition_steps
 from governance.overview.next_steps.jobs import Job
+from governance.states import EditionState
 from governance.ui.base import can_view_governance, render_admin, run_action
+from signpost.caching.lookups import cache_until_changed
 from signpost.dates import format_date
 from signpost.home.tasks import Group, TaskRow, TasksPanel
 
@@ -100,3 +111,34 @@ def add_own_drafts_panel(request: HttpRequest, panels: list[Component]) -> None:
         return
     if editions := selectors.list_own_drafts(request.user):
         panels.append(_OwnDraftsPanel(editions))
+
+
+def is_in_menu(user: Any) -> bool:
+    """A superuser has the tracker, which lists the same documents."""
+    return not user.is_superuser and is_editor(user)
+
+
+def is_editor(user: Any) -> bool:
+    return _is_editor(user.pk)
+
+
+@cache_until_changed
+def _is_editor(user_id: int) -> bool:
+    """Cached, because the sidebar asks on every screen."""
+    user = get_user_model().objects.get(pk=user_id)
+    return permissions.is_editor(user, actions.get_index_page())
+
+
+@require_safe
+@user_passes_test(is_editor)
+def list_documents(request: HttpRequest) -> HttpResponse:
+    documents = permissions.get_readable_documents(request.user).filter(kind__in=get_page_models())
+    editions = Edition.objects.filter(document__in=documents, state__in=(EditionState.IN_FORCE, *UNDER_WAY))
+    editions = editions.exclude(redactor_for(request.user).kept_back("edition")).order_by("pk")
+    readable = [edition for edition in editions if can_read_draft(edition, request.user)]
+    versions = defaultdict(list)
+    for edition, status in selectors.describe_statuses(readable).items():
+        versions[edition.document_id].append((edition, status))
+    strategies_first = sorted(documents, key=lambda document: document.kind != Document.Kind.STRATEGY)
+    rows = [(document, versions[document.pk]) for document in strategies_first]
+    return render_admin(request, "governance/admin/overview/editions/editor_list.html", "Strategies", rows=rows)

@@ -11,7 +11,7 @@ from django.utils.safestring import SafeString, mark_safe
 from governance.core.files import snapshot_html
 from governance.documents.priorities import Priority, is_priorities_block, list_priorities
 from governance.models import Pin
-from governance.plan.public.links import Delivery, load_delivery
+from governance.plan.public.presenters import Delivery, load_delivery
 from governance.ui.public.cache import cache_as_public
 from signpost.blocks.stream import Heading
 from signpost.exports.cover import CoverParts, take_cover

@@ -17,7 +17,7 @@ from governance.evidence import selectors as evidence_selectors
 from governance.models import Document, Edition, PinnedFile
 from governance.overview.editions.public import presenters
 from governance.overview.editions.public.layout import load_layout
-from governance.plan.public.links import list_edition_plans
+from governance.plan.public.presenters import list_edition_plans
 from governance.states import EditionState
 from governance.ui.public.slugs import get_by_slug
 from signpost.exports.formats import available_formats

@@ -9,7 +9,7 @@ from django.db import connection, transaction
 from cms.models import JobRun
 from cms.operations.backup import databases, postgresql
 from governance.core.files import storage
-from governance.core.ledger import signing_keys
+from governance.core.ledger import checkpoints
 from signpost.background.locks import file_lock
 from tests.cms.operations.backup.sites import get_error_code, install_client, read_members, run
 
@@ -30,7 +30,7 @@ def test_archive_is_private_and_holds_only_what_cannot_be_rebuilt(site, settings
     needed = ["checkpoints/1.txt", "imports/a.csv", "media/tmp.png", "template.docx"]
     for name in [*needed, "search.sqlite3", "static/site.css", "checkpoints/tmpab12"]:
         write(site / name)
-    signing_keys.get_or_create_key()
+    checkpoints.get_or_create_key()
     settings.CHECKPOINT_KEY = (site / "checkpoint_key").read_text()
     (site / "checkpoint_key").unlink()
 

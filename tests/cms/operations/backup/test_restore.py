@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from cms.models import JobRun
 from cms.operations.backup import archive, postgresql, restore, restore_log, site_files
-from governance.core.ledger import chain, checkpoints, signing_keys
+from governance.core.ledger import chain, checkpoints
 from search.indexing import actions as indexing
 from tests.cms.operations.backup.sites import (
     assert_empty,
@@ -44,7 +44,7 @@ def read_files():
 
 @pytest.mark.slow
 def test_demo_site_is_the_same_after_a_restore(demonstration, tmp_path, client):
-    signing_keys.get_or_create_key()
+    checkpoints.get_or_create_key()
     checkpoints.issue()
     rows, files, key, head = read_rows(), read_files(), settings.SECRET_KEY, chain.head().hash
     assert {"media", "pinned", "checkpoints", "checkpoint_key"} <= {name.partition("/")[0] for name in files}

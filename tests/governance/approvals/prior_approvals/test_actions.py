@@ -13,7 +13,7 @@ from governance.documents import review_dates
 from governance.documents.actions import editions
 from governance.exceptions import ActionError
 from governance.models import Body, PlanYear
-from governance.plan.actions import revisions, years
+from governance.plan.actions import years
 from governance.plan.imports.actions import import_actions
 from governance.plan.rounds.actions.rounds import open_round
 from tests.errors import raises_code
@@ -166,6 +166,6 @@ def test_a_plan_leads_to_a_revision_and_to_next_years_plan(send_board):
     following = years.start_next_plan(previous=year, by=send_board.lead)
     assert following.priorities.get().title == "Early help"
 
-    revisions.start_revision(year=year, reason="New money.", by=send_board.lead)
+    years.start_revision(year=year, reason="New money.", by=send_board.lead)
     with raises_code(ActionError, "plan_approved"):
         import_tracker(year, send_board)

@@ -18,7 +18,7 @@ from django.urls import reverse
 from governance import verify
 from governance.audit import integrity
 from governance.bodies.actions import registers
-from governance.core.ledger import chain, checkpoints, merkle, signing_keys
+from governance.core.ledger import chain, checkpoints, merkle
 from governance.models import Access, AgendaItem, Body, Decision, LedgerEntry, Withholding
 from tests.factories.governance import BY, decide, item, record, settle
 from tests.governance.core.ledger.support import execute_without_triggers, export_ledger
@@ -313,7 +313,7 @@ class TestKey:
 
     def test_key_signs_checkpoints(self, client, decision):
         unsigned, _ = checkpoints.issue()
-        key = verify.Key(signing_keys.get_or_create_key().public)
+        key = verify.Key(checkpoints.get_or_create_key().public)
         signed, is_new = checkpoints.issue()
 
         assert unsigned.signed_by == []
@@ -328,9 +328,9 @@ class TestKey:
         """The published example of golang.org/x/mod/sumdb/note."""
         settings.CHECKPOINT_KEY = "PRIVATE+KEY+PeterNeumann+c74f20a3+AYEKFALVFGyNhPJEMzD1QIDr+Y7hfZx09iUvxdXHKDFz"
 
-        assert signing_keys.site_key().public == "PeterNeumann+c74f20a3+ARpc2QcUPDhMQegwxbzhKqiBfsVkmqq/LDE4izWy10TW"
+        assert checkpoints.site_key().public == "PeterNeumann+c74f20a3+ARpc2QcUPDhMQegwxbzhKqiBfsVkmqq/LDE4izWy10TW"
         assert (
-            signing_keys.site_key().signature(
+            checkpoints.site_key().signature(
                 "If you think cryptography is the answer to your problem,\nthen you don't know what your problem is.\n"
             )
             == "— PeterNeumann x08go/ZJkuBS9UG/SffcvIAQxVBtiFupLLr8pAcElZInNIuGUgYN1FFYC2pZSNXgKvqfqdngotpRZb6KE6RyyBwJnAM=\n"
@@ -349,7 +349,7 @@ class TestKey:
         settings.CHECKPOINT_PARTNER_KEYS = ["nobody"]
 
         with pytest.raises(ImproperlyConfigured, match="CHECKPOINT_PARTNER_KEYS"):
-            signing_keys.partner_keys()
+            checkpoints.partner_keys()
 
 
 class TestPartner:
@@ -357,14 +357,14 @@ class TestPartner:
     def icb(self, settings):
         """A partner key that is configured on the site."""
         private = Ed25519PrivateKey.from_private_bytes(b"\x07" * 32)
-        number = signing_keys._key_id("icb.example/witness", private.public_key().public_bytes_raw())
-        key = signing_keys.SigningKey("icb.example/witness", private)
+        number = checkpoints._key_id("icb.example/witness", private.public_key().public_bytes_raw())
+        key = checkpoints.SigningKey("icb.example/witness", private)
         assert key.number == number
         settings.CHECKPOINT_PARTNER_KEYS = [key.public]
         return key
 
     def test_partner_signature_is_stored(self, decision, icb, tmp_path, capsys):
-        signing_keys.get_or_create_key()
+        checkpoints.get_or_create_key()
         checkpoint, _ = checkpoints.issue()
         file = tmp_path / "signed.txt"
         file.write_text(checkpoint.text + icb.signature(verify.Checkpoint(checkpoint.text.encode()).body))
@@ -379,7 +379,7 @@ class TestPartner:
 
     def test_unknown_signature_is_rejected(self, decision, icb, tmp_path, capsys):
         checkpoint, _ = checkpoints.issue()
-        stranger = signing_keys.SigningKey("stranger.example", Ed25519PrivateKey.generate())
+        stranger = checkpoints.SigningKey("stranger.example", Ed25519PrivateKey.generate())
         file = tmp_path / "signed.txt"
         file.write_text(checkpoint.text + stranger.signature(verify.Checkpoint(checkpoint.text.encode()).body))
 

@@ -25,7 +25,7 @@ from governance.models import Attendance, Basis, Decision, LegalKind, Seat, Term
 from governance.overview import public as sections
 from governance.rules.types import Formalities
 from governance.states import Outcome
-from governance.templatetags.decisions import describe_decision_readers
+from governance.templatetags.meetings import describe_decision_readers
 from governance.ui.record_urls import get_detail_url, get_item_url
 from signpost.dates import format_date
 from signpost.exports.outline import as_text

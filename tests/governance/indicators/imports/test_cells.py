@@ -5,7 +5,7 @@ from decimal import Decimal
 
 import pytest
 
-from governance.indicators.imports.cells import read_period, read_value
+from governance.indicators.imports.table import read_period, read_value
 from governance.indicators.periods import START_MONTHS, list_periods
 
 

@@ -6,7 +6,7 @@ from django.urls import reverse
 from governance.bodies.actions import registers
 from governance.models import Person, PlanAction
 from governance.plan import selectors
-from governance.plan.admin import forms, plan_forms
+from governance.plan.admin import forms
 from governance.plan.admin.navigation import detail_url
 from tests.form_values import get_shown_values
 from tests.governance.support import approval_rounds, officers
@@ -64,10 +64,10 @@ def test_the_lead_starts_a_year_and_fills_it_in(lead, plan, rate_indicator):
 
 
 def test_a_new_year_offers_only_the_plans_document(plan, travel_plan):
-    form = plan_forms.StartYearForm(about=None)
+    form = forms.StartYearForm(about=None)
 
     assert list(form.fields["document"].queryset) == [plan.year.edition.document]
-    assert plan_forms.StartYearForm(get_shown_values(form), about=None).is_valid()
+    assert forms.StartYearForm(get_shown_values(form), about=None).is_valid()
 
 
 def test_an_owner_with_no_email_address_is_marked_and_saved_with_a_warning(lead, plan):

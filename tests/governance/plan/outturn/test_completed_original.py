@@ -8,7 +8,7 @@ from django.urls import reverse
 from governance.approvals.actions import adopt
 from governance.documents import draft_diff
 from governance.plan import selectors
-from governance.plan.actions import amendments, progress, revisions
+from governance.plan.actions import amendments, progress, years
 from governance.plan.outturn.actions import publish_outturn
 from governance.plan.outturn.selectors import draft_outturn
 from governance.plan.rounds.actions.rounds import open_round
@@ -97,7 +97,7 @@ def test_a_withdrawn_copy_is_not_called_dropped(cast, plan):
 
 def test_a_revision_keeps_the_copy_so_that_it_can_come_back(cast, plan):
     completion = report(plan.late, "complete")
-    revised = revisions.start_revision(year=plan.following, reason="Less money.", by=cast.lead)
+    revised = years.start_revision(year=plan.following, reason="Less money.", by=cast.lead)
     progress.remove_update(update=completion, by=cast.lead)
 
     assert count_carried(selectors.priorities_with_progress(revised)[0]) == 1

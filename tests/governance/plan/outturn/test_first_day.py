@@ -4,7 +4,7 @@ from datetime import date
 
 from governance.approvals.actions import adopt
 from governance.models import Edition
-from governance.plan.actions.revisions import start_revision
+from governance.plan.actions.years import start_revision
 from governance.states import EditionState
 from tests.governance.plan.outturn.support import on
 from tests.governance.support import approval_rounds

@@ -19,7 +19,7 @@ from governance.models.hiding.reader import as_the_public
 from governance.overview.next_steps.approved import find_plan_step
 from governance.plan import selectors
 from governance.plan.actions import amendments, content, progress
-from governance.plan.actions.revisions import start_revision
+from governance.plan.actions.years import start_revision
 from governance.plan.outturn.actions import publish_outturn
 from governance.plan.outturn.presenters import load_results
 from governance.plan.outturn.selectors import draft_outturn

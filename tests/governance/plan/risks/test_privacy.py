@@ -10,7 +10,7 @@ from governance.bodies.actions import appointments, memberships, registers
 from governance.core.ledger import chain
 from governance.models import Person, Post, Risk, Seat, SubmittedUpdate
 from governance.overview.handover.selectors import list_responsibilities
-from governance.plan.actions import revisions, years
+from governance.plan.actions import years
 from governance.plan.rounds.actions import review, rounds
 from governance.privacy import subject_access
 from tests.governance.plan.risks.support import DESCRIPTION, MITIGATION, download, get_link, open_round, send
@@ -101,7 +101,7 @@ def test_only_the_private_workbook_has_it(lead, plan, round):
 
 def test_it_stays_out_of_the_ledger_snapshots_and_public_pages(cast, client, plan, round, tmp_path):
     rounds.close_round(round=round, by=BY)
-    revised = revisions.start_revision(year=plan.year, reason="Less money.", by=cast.lead)
+    revised = years.start_revision(year=plan.year, reason="Less money.", by=cast.lead)
     approval_rounds.adopt(cast, revised.edition)
     chain.export(tmp_path / "ledger")
     ledger = (tmp_path / "ledger").read_text()

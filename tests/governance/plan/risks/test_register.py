@@ -10,7 +10,7 @@ from governance.models import Risk
 from governance.overview.discard.actions import discard_draft
 from governance.overview.handover.actions import hand_over
 from governance.plan import selectors as plans
-from governance.plan.actions import revisions, years
+from governance.plan.actions import years
 from governance.plan.risks import actions
 from governance.plan.risks.selectors import list_open_risks, list_risks
 from tests.errors import raises_code
@@ -57,7 +57,7 @@ def test_a_chair_cannot_change_it_and_a_score_stays_in_range(cast, risk):
 
 
 def test_it_follows_a_revised_plan(cast, lead, plan):
-    revised = revisions.start_revision(year=plan.year, reason="Less money.", by=cast.lead)
+    revised = years.start_revision(year=plan.year, reason="Less money.", by=cast.lead)
     approval_rounds.adopt(cast, revised.edition)
 
     page = lead.get(reverse("risks_admin:register", args=[revised.pk]))

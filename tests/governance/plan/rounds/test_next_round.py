@@ -4,7 +4,7 @@ from datetime import date, timedelta
 
 from governance.overview.home.own_actions import iter_plan_tasks
 from governance.plan import selectors
-from governance.plan.actions import revisions
+from governance.plan.actions import years
 from governance.plan.rounds.actions import rounds
 from tests.governance.support import plans, todo
 
@@ -28,7 +28,7 @@ def test_an_owner_is_not_asked_between_rounds(cast, plan):
 
 
 def test_a_revised_edition_is_asked_about_in_rounds_too(cast, plan):
-    revised = revisions.start_revision(year=plan.year, reason="New dates.", by=cast.lead)
+    revised = years.start_revision(year=plan.year, reason="New dates.", by=cast.lead)
 
     [priority] = selectors.priorities_with_progress(revised)
     assert [progress.next_update_on for progress in priority.actions] == [None, None]

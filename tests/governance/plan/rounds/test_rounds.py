@@ -10,7 +10,7 @@ from cms.weekly_email.actions import send_weekly_emails
 from governance.core.redaction.actions import withhold
 from governance.exceptions import ActionError
 from governance.models import SubmittedUpdate
-from governance.plan.actions import progress, revisions
+from governance.plan.actions import progress, years
 from governance.plan.rounds import selectors
 from governance.plan.rounds.actions import review, rounds, updates
 from tests.errors import raises_code
@@ -49,7 +49,7 @@ def test_the_weekly_email_skips_an_update_in_review(cast, plan):
 
 def test_a_round_carries_on_under_a_revised_edition(cast, client, plan, send):
     send()
-    revised = revisions.start_revision(year=plan.year, reason="New targets.", by=cast.lead)
+    revised = years.start_revision(year=plan.year, reason="New targets.", by=cast.lead)
     progress.assign_owner(action=plan.action, owner=plan.nurse, by=cast.lead)
     approval_rounds.adopt(cast, revised.edition)
 

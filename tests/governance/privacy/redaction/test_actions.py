@@ -8,14 +8,14 @@ from django.utils import timezone
 from governance.audit import integrity
 from governance.core.files import actions as file_actions
 from governance.core.ledger import chain, visibility
+from governance.core.redaction import actions
 from governance.core.redaction import actions as redaction_actions
-from governance.core.redaction import references
 from governance.exceptions import ActionError
 from governance.meetings.actions import action_items, papers, schedule, status, unfinished_business, work_programme
 from governance.meetings.minutes.actions import minutes as minutes_actions
 from governance.models import LedgerEntry, MeetingAction, Membership, Minutes, Paper, Post, Seat, Withholding, WorkItem
 from governance.models.hiding.reader import as_the_public
-from governance.privacy.redaction.admin import LiftForm
+from governance.privacy.admin.redaction import LiftForm
 from governance.states import Outcome
 from tests.answers import download_status
 from tests.errors import raises_code
@@ -311,9 +311,9 @@ def test_withholding_twice_is_rejected(officer, decision):
 
 def test_unknown_reference_is_rejected(db):
     with raises_code(ActionError, "unknown_reference"):
-        references.row_of("decision:99")
+        actions.row_of("decision:99")
     with raises_code(ActionError, "unknown_reference"):
-        references.row_of("person:1")
+        actions.row_of("person:1")
 
 
 def test_withheld_action_is_hidden_from_action_sheet(client, officer, send_board, decision):

@@ -8,7 +8,7 @@ from governance.core.ledger import chain
 from governance.core.redaction import actions as redaction_actions
 from governance.models import AgendaItem, Post, Withholding
 from governance.models.hiding.reader import redacted
-from governance.privacy.redaction.short_words import find_mentions
+from governance.privacy.admin.redaction import find_mentions
 from tests.factories import governance as making
 from tests.governance.privacy.support import erase_row, withhold
 from tests.governance.support import officers

@@ -20,7 +20,7 @@ from governance.exceptions import ActionError
 from governance.meetings.actions import action_items, agenda, papers, recommendations, status
 from governance.meetings.minutes.actions import minutes
 from governance.models import ErasureRequest, LedgerEntry, Post, Withholding
-from governance.plan.actions import amendments, content, revisions
+from governance.plan.actions import amendments, content, years
 from governance.privacy.actions import dispose, erase
 from governance.privacy.erasure import scope as erasure_scope
 from governance.privacy.subject_access import search_by_name
@@ -201,7 +201,7 @@ def plan_item(board, noun):
     first = amendments.correct_item(
         item=getattr(plan, noun), title=TYPO, is_meaning_unchanged=True, reason=REASON, by=cast.lead
     )
-    revisions.start_revision(year=plan.year, reason="New funding.", by=cast.lead)
+    years.start_revision(year=plan.year, reason="New funding.", by=cast.lead)
     return [first, content.edit_item(item=first.versions().last(), changes={"title": FIXED}, by=cast.lead)]
 
 

@@ -2,9 +2,12 @@
 
 import html
 import re
+from collections.abc import Iterator
+from dataclasses import dataclass
 from typing import Any
 
 from django import forms
+from django.apps import apps
 from django.db.models import Model, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
@@ -12,15 +15,17 @@ from django.urls import reverse
 from django.utils.html import format_html
 from django.utils.text import Truncator
 
+from governance.core.ledger.serializers import subject_of
+from governance.core.redaction import actions
 from governance.core.redaction import actions as redaction_actions
-from governance.core.redaction import references
-from governance.core.redaction.actions import validate_monitoring_officer
-from governance.core.redaction.references import choices, column_label, row_of
+from governance.core.redaction.actions import column_label, list_column_choices, row_of, validate_monitoring_officer
 from governance.exceptions import ActionError
-from governance.models import Edition, Person, Pin, Withholding
+from governance.models import Edition, Membership, Person, Pin, Withholding
+from governance.models.hiding.columns import PUBLIC_TEXT_COLUMNS, SLUG_COLUMN
+from governance.models.hiding.hidden import build_short_matchers, scopes, withheld_parts
 from governance.models.hiding.kinds import KINDS
-from governance.models.hiding.matching import split_paragraphs
-from governance.privacy.redaction.short_words import Mention, find_mentions
+from governance.models.hiding.matching import TextMatcher, split_paragraphs
+from governance.models.hiding.related_rows import repeat_scopes
 from governance.ui.base import read_only_view, render_admin
 from governance.ui.base_forms import BaseActionForm, ReasonForm
 from governance.ui.buttons import registry as action_registry
@@ -29,10 +34,66 @@ from governance.ui.buttons.registry import MODELS
 from governance.ui.fields import set_choices, textarea
 from governance.ui.record_urls import get_detail_url
 from governance.ui.registers import RegisterViewSet
+from signpost.database.erasure import ERASED
 from signpost.screens.action_view import Crumb
 
 # The characters shown before a word in another record.
 _CONTEXT_LENGTH = 60
+
+
+@dataclass(frozen=True, slots=True)
+class Mention:
+    """A field of another record that contains the word."""
+
+    row: Model
+    column: str
+    matcher: TextMatcher
+
+    @property
+    def key(self) -> str:
+        return f"{subject_of(self.row)}:{self.column}"
+
+
+def find_mentions(row: Model) -> list[Mention]:
+    """Return the public fields that redacting the row would hide its text in, if that text were longer.
+
+    A short word such as "Hope" may be an ordinary word or someone else's name there, so the monitoring officer decides.
+    """
+    matchers = _build_readable_matchers(row)
+    if not matchers:
+        return []
+    subject = subject_of(row)
+    is_name = isinstance(row, Membership)
+    within = scopes([subject])[subject]
+    hidden = withheld_parts()
+    mentions = []
+    for mention in _iter_matches(matchers):
+        other = subject_of(mention.row)
+        if {"", mention.column} & hidden.get(other, {}).keys():
+            continue
+        other_scopes = repeat_scopes(other)
+        is_copy = mention.matcher.within & other_scopes
+        if not is_copy and (is_name or within & other_scopes):
+            mentions.append(mention)
+    return mentions
+
+
+def _build_readable_matchers(row: Model) -> list[TextMatcher]:
+    """Leave out any word that the current user cannot read in the row, because the matches would reveal it."""
+    columns = PUBLIC_TEXT_COLUMNS.get(str(row._meta.model_name), ())
+    readable = [row.person.name] if isinstance(row, Membership) else [getattr(row, column) for column in columns]
+    matchers = build_short_matchers(subject_of(row), dict.fromkeys(columns or [""], ERASED))
+    return [matcher for matcher in matchers if any(map(matcher.is_in, readable))]
+
+
+def _iter_matches(matchers: list[TextMatcher]) -> Iterator[Mention]:
+    for kind, columns in PUBLIC_TEXT_COLUMNS.items():
+        for row in apps.get_model("governance", kind)._default_manager.order_by("pk").iterator():
+            for column in columns:
+                text = getattr(row, column)
+                found = [matcher for matcher in matchers if matcher.is_in(text)]
+                if found and column != SLUG_COLUMN:
+                    yield Mention(row, column, found[0])
 
 
 class ReferenceForm(forms.Form):
@@ -72,7 +133,7 @@ class WithholdForm(BaseActionForm):
     note = forms.CharField(required=False, widget=textarea(2), help_text="Not shown to the public.")
 
     def configure(self, about: Any) -> None:
-        set_choices(self, "part", [("", "Whole record"), *choices(about)])
+        set_choices(self, "part", [("", "Whole record"), *list_column_choices(about)])
         self.mentions = {mention.key: mention for mention in find_mentions(about)}
         if self.mentions:
             set_choices(self, "also", [(key, _describe_mention(mention)) for key, mention in self.mentions.items()])
@@ -132,7 +193,7 @@ def withhold(request: HttpRequest) -> HttpResponse:
     """Ask for a record's reference and redirect to its redaction form."""
     reference_form = ReferenceForm(request.GET or None)
     if reference_form.is_valid():
-        row = references.row_of(reference_form.cleaned_data["reference"])
+        row = actions.row_of(reference_form.cleaned_data["reference"])
         return redirect(reverse("governance_admin:act", args=[action_registry.get_kind(row), row.pk, "withhold"]))
     crumb = ("Redactions", reverse("redactions_register:index"))
     return render_admin(

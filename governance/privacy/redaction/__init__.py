@@ -1,1 +1,0 @@
-"""The screens that redact a record and lift a redaction. The actions are in `core.redaction`."""
