@@ -19,6 +19,7 @@ from cms.repairs import (
     synonyms,
     time_labels,
 )
+from governance.coproduction.consultations.signal_handlers import revoke_stopped_links
 from localoffer.reviews.actions.flag import flag_date_conflicts
 
 # In order. Each changes nothing on a new site, or when it is run again.
@@ -41,6 +42,7 @@ _REPAIRS: tuple[Callable[[], object], ...] = (
     easy_reads.link_to_editions,
     index_links,
     erasures.request_missed_versions,
+    revoke_stopped_links,  # release 3 left them to work again once their redaction was lifted
     indicators.set_default_questions,
     indicators.stop_judging_appeals,
     indicators.mark_provisional_figures,

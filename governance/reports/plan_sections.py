@@ -139,7 +139,7 @@ def build_scorecard_section(scorecard: Scorecard, heading: str = "Scorecard") ->
     if scorecard.groups or scorecard.budget_sentences:
         yield Heading(heading)
         yield from map(Paragraph, scorecard.budget_sentences)
-        yield Paragraph(describe_scorecard_row(scorecard))
+        yield Paragraph(describe_scorecard(scorecard))
         yield from build_scorecard_tables(scorecard)
 
 
@@ -162,7 +162,7 @@ def list_budget_sources(scorecard: Scorecard) -> Sources:
     return list_figure_sources([*spending, *budgets], points)
 
 
-def describe_scorecard_row(scorecard: Scorecard) -> str:
+def describe_scorecard(scorecard: Scorecard) -> str:
     """Summarise and explain the rows. The budgets have sentences of their own."""
     summary = replace(scorecard, budgets=[]).summary
     return " ".join([summary, *scorecard.notes, *scorecard.footnotes]).strip()

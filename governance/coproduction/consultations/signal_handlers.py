@@ -6,7 +6,7 @@ Undoing the cause does not bring a link back.
 from typing import Any
 
 from django.conf import settings
-from django.db.models.signals import post_save, pre_delete, pre_save
+from django.db.models.signals import post_save, pre_delete
 from django.utils import timezone
 
 from governance.coproduction.consultations.actions.circulations import revoke_account_links
@@ -17,7 +17,6 @@ from governance.models import CLOSED, AgendaItem, Consultation, Paper, Reviewer,
 
 def connect() -> None:
     post_save.connect(_check_redaction, sender=Withholding)
-    pre_save.connect(_check_before_lifting, sender=Withholding)
     for model in (Submission, AgendaItem, Paper):
         post_save.connect(_check_access, sender=model)
     post_save.connect(_check_account, sender=settings.AUTH_USER_MODEL)
@@ -35,21 +34,15 @@ def _revoke_for_account(instance: Any, **kwargs: Any) -> None:
 
 def _check_redaction(created: bool, raw: bool, **kwargs: Any) -> None:
     if created and not raw:
-        _revoke_stopped_links()
-
-
-def _check_before_lifting(instance: Withholding, raw: bool, **kwargs: Any) -> None:
-    """Release 3 did not revoke links when it made a redaction."""
-    if instance.lifted_at and not raw:
-        _revoke_stopped_links()
+        revoke_stopped_links()
 
 
 def _check_access(instance: Submission | AgendaItem | Paper, raw: bool, **kwargs: Any) -> None:
     if instance.access in CLOSED and not raw:
-        _revoke_stopped_links()
+        revoke_stopped_links()
 
 
-def _revoke_stopped_links() -> None:
+def revoke_stopped_links() -> None:
     reviewers = Reviewer.objects.filter(revoked_on=None)
     for circulation in Consultation.objects.filter(pk__in=reviewers.values("consultation"), cancelled_on=None):
         if validate_copy(circulation):

@@ -27,7 +27,7 @@ def budgets(current: Scorecard) -> Iterator[GeneratedParagraph]:
 
 def tabulate_scorecard(current: Scorecard) -> Iterator[GeneratedParagraph]:
     if tables := plan_sections.build_scorecard_tables(current):
-        text = f"Scorecard: {plan_sections.describe_scorecard_row(current)}"
+        text = f"Scorecard: {plan_sections.describe_scorecard(current)}"
         yield GeneratedParagraph(
             "appendix-scorecard",
             "Appendix: scorecard",

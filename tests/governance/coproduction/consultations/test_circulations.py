@@ -12,6 +12,7 @@ from PIL import Image
 from wagtail.images import get_image_model
 from wagtail.images.tests.utils import get_test_image_file
 
+from cms.repairs.run import repair_old_data
 from governance.approvals.actions.submit import submit_edition
 from governance.audit import integrity
 from governance.bodies.actions import registers
@@ -180,6 +181,16 @@ def test_redaction_stops_the_links(client, edition, consultation, reviewer, moni
     redaction = withhold(subject=rows[name], ground="personal", by=monitoring)
     assert client.get(reviewer.get_private_url()).status_code == 410
 
+    lift(withholding=redaction, reason="Made in error.", by=monitoring)
+
+    assert client.get(reviewer.get_private_url()).status_code == 410
+
+
+def test_an_upgrade_revokes_the_links_that_a_redaction_only_stopped(client, edition, reviewer, monitoring):
+    redaction = withhold(subject=edition, ground="personal", by=monitoring)
+    reviewer.consultation.reviewers.update(revoked_on=None)
+
+    repair_old_data()
     lift(withholding=redaction, reason="Made in error.", by=monitoring)
 
     assert client.get(reviewer.get_private_url()).status_code == 410

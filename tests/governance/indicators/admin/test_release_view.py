@@ -16,7 +16,7 @@ from governance.indicators.imports import dfe, release
 from governance.indicators.imports.release import group_by_council
 from governance.models import Indicator, Reading
 from governance.plan.scorecard import get_scorecard
-from governance.reports.plan_sections import describe_scorecard_row
+from governance.reports.plan_sections import describe_scorecard
 from signpost.inputs.exceptions import UnreadableInputError
 from tests.governance.indicators.tables import BY, INVENTED, build_release, row, set_council, table
 from tests.governance.support import officers
@@ -157,7 +157,7 @@ def test_a_footnote_that_names_the_council_is_shown_until_a_release_drops_it(lea
     assert "See note 1" in page.partition("Annual reviews decided on time")[2].partition("Target")[0]
     assert (page.count("See note"), page.count(note), page.count("Luton")) == (1, 1, 0)
     assert note in officers.words(client.get("/plan/indicators/ehc-reviews-on-time/"))
-    assert note in describe_scorecard_row(get_scorecard(timezone.localdate()))
+    assert note in describe_scorecard(get_scorecard(timezone.localdate()))
 
     confirm(lead, preview(lead, build_release({"data-guidance.txt": ""})))
     assert not get_scorecard(timezone.localdate()).footnotes
