@@ -141,7 +141,7 @@ class LedgerIndexView(IndexView):
                 return format_date_time(value)
             return format_date(value) if isinstance(value, date) else value
 
-        is_field = any(field.name == name and not field.is_relation for field in self.model._meta.fields)
+        is_field = any(field.column == name and not field.is_relation for field in self.model._meta.fields)
         is_sortable = is_field and self.viewset.is_sortable
         label = self.get_heading(self.model.objects.none(), name)
         return column_class(name, label=label, accessor=get_text, sort_key=name if is_sortable else None, **options)

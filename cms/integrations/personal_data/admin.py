@@ -15,8 +15,7 @@ from cms.integrations.personal_data import actions, past
 from cms.integrations.personal_data.actions import find_mentions
 from cms.integrations.personal_data.matches import describe_comment
 from cms.integrations.personal_data.rules import get_readable_comments
-from governance.privacy.admin.forms import build_basis_field, build_reason_field
-from governance.privacy.admin.mentions import MentionsField
+from governance.privacy.admin.forms import MentionsField, build_basis_field, build_reason_field
 from governance.privacy.erasure.governed import describe_record
 from governance.privacy.erasure.mentions import is_searchable
 from governance.privacy.erasure.scope import row_of

@@ -11,7 +11,7 @@ from django.utils import timezone
 from wagtail.log_actions import LogActionRegistry, log
 from wagtail.models import ModelLogEntry, PageLogEntry, Site
 
-from governance.core.redaction.removals import REMOVALS
+from governance.core.redaction.actions import REMOVALS
 from governance.models import LedgerEntry
 from signpost.database.erasure import ERASURE_ACTION_PART
 
