@@ -12,13 +12,13 @@ from PIL import Image
 from wagtail.images import get_image_model
 from wagtail.images.tests.utils import get_test_image_file
 
-from cms.repairs.run import repair_old_data
 from governance.approvals.actions.submit import submit_edition
 from governance.audit import integrity
 from governance.bodies.actions import registers
 from governance.coproduction.consultations.actions import circulations, comments, consultations
 from governance.coproduction.consultations.admin.circulations import ReviewersField
 from governance.coproduction.consultations.permissions import can_review
+from governance.coproduction.consultations.signal_handlers import revoke_stopped_links
 from governance.coproduction.sections import split_sections
 from governance.coproduction.selectors import public_editions
 from governance.core.ledger import chain
@@ -190,7 +190,7 @@ def test_an_upgrade_revokes_the_links_that_a_redaction_only_stopped(client, edit
     redaction = withhold(subject=edition, ground="personal", by=monitoring)
     reviewer.consultation.reviewers.update(revoked_on=None)
 
-    repair_old_data()
+    revoke_stopped_links()
     lift(withholding=redaction, reason="Made in error.", by=monitoring)
 
     assert client.get(reviewer.get_private_url()).status_code == 410
