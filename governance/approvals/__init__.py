@@ -1,1 +1,1 @@
-"""An edition's approval route, from submission to adoption, with cover reports, workshops and prior approvals."""
+"""An edition's route from submission to adoption, with cover reports, workshops, prior approvals and text corrections."""

@@ -1,1 +1,1 @@
-"""Governed documents: drafts, editions, their Wagtail pages, and the snapshots that boards approve."""
+"""Documents, drafts, editions and the snapshots that boards approve. An edition's own pages are in `overview`."""

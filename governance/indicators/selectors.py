@@ -1,4 +1,7 @@
-"""Read indicators for pages and reports. Small counts and private forecasts are hidden unless `public` is False."""
+"""Read indicators for pages and reports. Small counts and private forecasts are hidden unless `public` is False.
+
+Publication dates stop a report from quoting a figure that came out after it.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator

@@ -1,1 +1,1 @@
-"""Screens that draw on every feature: the home page, next steps, the tracker, a meeting's brief and the menus."""
+"""Screens that span features: an edition's pages, the home page, the tracker, a brief, hand-over and the menus."""

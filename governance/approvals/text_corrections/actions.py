@@ -1,4 +1,7 @@
-"""Send, accept, return and withdraw a correction to an approved text."""
+"""Send, accept, return and withdraw a correction to an approved text.
+
+The emails leave out the reasons, which are not public.
+"""
 
 from collections.abc import Iterable
 from difflib import SequenceMatcher

@@ -1,4 +1,7 @@
-"""Count and export a consultation's comments and answers, and tell which answers reviewers have been sent."""
+"""Count and export a consultation's comments and answers, and tell which answers reviewers have been sent.
+
+Counts by group do not reveal small numbers.
+"""
 
 from collections import Counter
 from collections.abc import Iterator, Sequence

@@ -259,7 +259,7 @@ def site_key() -> SigningKey | None:
 
     `signpost ledger key` creates it. Without one, the site does not sign checkpoints.
     """
-    text = settings.CHECKPOINT_KEY or (_file().read_text() if _file().exists() else "")
+    text = settings.CHECKPOINT_KEY or (_key_file().read_text() if _key_file().exists() else "")
     return _parse_key(text.strip()) if text else None
 
 
@@ -270,11 +270,11 @@ def get_or_create_key() -> SigningKey:
         private = Ed25519PrivateKey.generate()
         number = _key_id(settings.CHECKPOINT_ORIGIN, private.public_key().public_bytes_raw())
         text = _PRIVATE + _format_key(settings.CHECKPOINT_ORIGIN, number, private.private_bytes_raw())
-        with os.fdopen(os.open(_file(), os.O_CREAT | os.O_EXCL | os.O_WRONLY, 0o600), "w") as file:
+        with os.fdopen(os.open(_key_file(), os.O_CREAT | os.O_EXCL | os.O_WRONLY, 0o600), "w") as file:
             file.write(text + "\n")
             file.flush()
             os.fsync(file.fileno())
-        sync_directory(_file().parent)
+        sync_directory(_key_file().parent)
         key = _parse_key(text)
     return key
 
@@ -293,7 +293,7 @@ def known_keys() -> list[verify.Key]:
     return ([verify.Key(key.public)] if key else []) + partner_keys()
 
 
-def _file() -> Path:
+def _key_file() -> Path:
     return Path(settings.DATA_DIR) / "checkpoint_key"
 
 

@@ -53,6 +53,8 @@ def edition_button(page: Page, user: Any, **where: Any) -> list[Button]:
 
 
 class UndiscardedEditsPanel(RecentEditsPanel):
+    """Leave out discarded drafts, because Wagtail's panel does not ask the page permission policy."""
+
     def get_context_data(self, parent_context: dict[str, Any]) -> dict[str, Any]:
         context: dict[str, Any] = super().get_context_data(parent_context)
         context["last_edits"] = [(at, page) for at, page in context["last_edits"] if page.pk not in discarded_pages()]

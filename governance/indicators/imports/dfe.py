@@ -2,6 +2,8 @@
 
 Only the time and place columns are fixed, so the caller names the value column and the filters. The file is streamed,
 and rows are never added up.
+
+The tables do not state a column's unit, so it is worked out, because small counts are suppressed.
 """
 
 import difflib
@@ -344,7 +346,7 @@ def _quote(values: list[str]) -> str:
     return f"{shown} and others" if len(values) > MAX_EXAMPLES else shown
 
 
-WORD = re.compile(r"[A-Z]?[a-z]+|[A-Z]+(?![a-z])|%")
+_WORD = re.compile(r"[A-Z]?[a-z]+|[A-Z]+(?![a-z])|%")
 _PERCENT_WORDS = {"pc", "pct", "perc", "cent", "percent", "percentage", "percentages", "%"}
 _RATE_WORDS = {"rate", "proportion", "prop", "share", "ratio", "pt"}
 _AVERAGE_WORDS = {"average", "avg", "mean", "median"}
@@ -356,7 +358,7 @@ def guess_unit(extract: Extract) -> str:
     """Return the unit that the heading and figures show, or "" if they may or may not be percentages."""
     if extract.marked_unit:
         return extract.marked_unit
-    heading = [word.lower() for word in WORD.findall(extract.column)]
+    heading = [word.lower() for word in _WORD.findall(extract.column)]
     words = set(heading)
     values = [observation.value for observation in extract.observations if observation.value is not None]
     fits_percent = all(0 <= value <= 100 for value in values)

@@ -52,7 +52,7 @@ def tracker(request: HttpRequest) -> HttpResponse:
     subtitle = _build_subtitle(overview, board, today)
     if request.GET.get("export") == "xlsx" and form.is_valid():
         disposition = content_disposition_header(True, f"strategies-and-plans-{today}.xlsx")
-        workbook = build_workbook(overview, subtitle)
+        workbook = _build_workbook(overview, subtitle)
         return HttpResponse(workbook, content_type=MEDIA_TYPE, headers={"Content-Disposition": disposition})
 
     can_start = not validate_start(user=request.user)
@@ -84,7 +84,7 @@ def redirect_to_tracker(request: HttpRequest) -> HttpResponse:
     return redirect(reverse("governance_admin:editions", query=request.GET))
 
 
-def build_workbook(overview: Overview, subtitle: str) -> bytes:
+def _build_workbook(overview: Overview, subtitle: str) -> bytes:
     cells = [_list_cells(entry) for entry in overview.entries]
     late_cells = [_list_late_cells(item, entry.row.title) for entry in overview.entries for item in entry.items]
     late_cells += [_list_late_cells(item, "") for item in overview.others]

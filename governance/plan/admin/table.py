@@ -1,4 +1,7 @@
-"""The table of a plan's actions: its rows, its filters and its Excel sheet."""
+"""The table of a plan's actions: its rows, its filters and its Excel sheet.
+
+The rows take a fixed number of queries. They are filtered and sorted once loaded, so neither can reveal redacted text.
+"""
 
 from collections import Counter
 from collections.abc import Callable

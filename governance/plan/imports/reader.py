@@ -37,7 +37,7 @@ _NUMBERED = re.compile(
     re.IGNORECASE,
 )
 _LEADING_NUMBER = re.compile(r"[a-z]{0,3} ?([1-9]\d?)\.\d", re.IGNORECASE)
-SEPARATOR = re.compile(r"[,;:/()<>\n]| [-–—] ")
+_LEAD_SEPARATOR = re.compile(r"[,;:/()<>\n]| [-–—] ")
 # Text is taken for a post only if it has no other words. A list of names could never be complete.
 _POST_WORDS = frozenset(
     """
@@ -60,7 +60,7 @@ _POST_WORDS = frozenset(
     """.split()  # noqa: SIM905 (easier to read than a list)
 )
 # An initial and a surname, such as "S Head", can be made of those words.
-INITIAL = re.compile(r"[A-Z]\b")
+_INITIAL = re.compile(r"[A-Z]\b")
 
 
 def read_actions(
@@ -290,6 +290,8 @@ class _RowReader:
 
 
 class LeadReader:
+    """Separate the people in the Lead column, who are never published, from the posts, which are."""
+
     def __init__(self) -> None:
         self.people: dict[str, set[Person]] = defaultdict(set)
         for person in Person.objects.select_related("user"):
@@ -299,7 +301,9 @@ class LeadReader:
     def read(self, text: str) -> tuple[Person | None, str, bool]:
         """Return the one known person in the text, its posts, and whether any of it was not recognised."""
         parts = (
-            [text] if _key(text) in self.people else [part.strip() for part in SEPARATOR.split(text) if part.strip()]
+            [text]
+            if _key(text) in self.people
+            else [part.strip() for part in _LEAD_SEPARATOR.split(text) if part.strip()]
         )
         people = {person for part in parts for person in self.people.get(_key(part), ())}
         owner = people.pop() if len(people) == 1 else None
@@ -318,7 +322,7 @@ def _key(text: str) -> str:
 def _is_post(text: str) -> bool:
     words = re.findall(r"[^\W\d_]+", text.casefold())
     return (
-        bool(words) and not INITIAL.match(text) and all({word, word.removesuffix("s")} & _POST_WORDS for word in words)
+        bool(words) and not _INITIAL.match(text) and all({word, word.removesuffix("s")} & _POST_WORDS for word in words)
     )
 
 

@@ -108,7 +108,7 @@ class ReportViewSet(LedgerViewSet):
             path("<int:pk>/annex/", views.read_annex, name="annex"),
             path("<int:pk>/annex/<slug:extension>/", views.read_annex, name="annex"),
             path("<int:pk>/paragraphs/", list_paragraphs, name="paragraphs"),
-            path("<int:pk>/paragraphs/<slug:code>/", EditView.as_view(), name="paragraph"),
+            path("<int:pk>/paragraphs/<slug:code>/", EditParagraphView.as_view(), name="paragraph"),
             path("inspection-pack/", views.detail, name="detail"),
             path("inspection-pack/download/<slug:extension>/", views.download, name="download"),
             path("inspection-pack.zip", views.download_pack, name="pack"),
@@ -171,7 +171,7 @@ def list_paragraphs(request: HttpRequest, pk: int) -> HttpResponse:
     )
 
 
-class EditView(GovernanceActionView):
+class EditParagraphView(GovernanceActionView):
     form_class = ParagraphForm
     action = staticmethod(actions.edit_paragraph)
     button = "Save paragraph"

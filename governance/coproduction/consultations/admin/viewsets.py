@@ -1,4 +1,4 @@
-"""Officers' views: run a consultation, and moderate, tag and export its comments."""
+"""Officers' views: run a consultation, moderate, tag and export its comments, and release those that are held."""
 
 from functools import partial
 from typing import Any
@@ -221,6 +221,7 @@ def _get_crumbs(consultation: Consultation) -> list[Crumb]:
     return [*get_draft_crumbs(consultation.edition), detail]
 
 
+# The screens for comments held for safeguarding need no governance permission.
 def is_moderator(user: Any) -> bool:
     return get_screening().is_safeguarding_reader(user)
 

@@ -1,4 +1,4 @@
-"""The facts that several parts of an edition's page need, each loaded at most once."""
+"""The facts that several parts of an edition's page need. Each is loaded at most once, for several editions together."""
 
 from collections import defaultdict
 from collections.abc import Collection
