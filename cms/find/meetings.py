@@ -20,7 +20,7 @@ from governance.core.permissions import PERMISSION
 from governance.core.redaction import report_files
 from governance.core.redaction.permissions import can_open_files
 from governance.meetings import papers
-from governance.meetings.admin.papers import my_papers
+from governance.meetings.admin import my_papers
 from governance.meetings.minutes import minutes_text
 from governance.models import (
     AgendaItem,

@@ -3,9 +3,9 @@
 from django.urls import path
 
 from governance.decisions.admin import actions, home_tasks, views
-from governance.decisions.admin.external import actions as external_actions
+from governance.decisions.admin import external as external_actions
 from governance.decisions.admin.import_view import DecisionsImportView
-from governance.decisions.admin.viewsets import DecisionViewSet, OverrideRegisterViewSet
+from governance.decisions.admin.views import DecisionViewSet, OverrideRegisterViewSet
 from governance.decisions.public import confirmations
 from governance.decisions.public import views as public_views
 from governance.ui import site

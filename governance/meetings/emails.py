@@ -1,8 +1,11 @@
 """Emails to a meeting's members. Most have no account, so these link only to public pages."""
 
 from collections.abc import Collection, Iterator
-from datetime import datetime
+from datetime import UTC, datetime, timedelta
+from email.utils import parseaddr
+from uuid import NAMESPACE_URL, uuid5
 
+from django.conf import settings
 from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils import timezone
@@ -10,15 +13,17 @@ from django.utils.text import get_text_list
 
 from governance.core import permissions
 from governance.core.emails import absolute_url
-from governance.meetings import ical
 from governance.meetings.details import get_label, list_details
 from governance.meetings.volumes import MAIN, list_supplements
 from governance.models import CLOSED, Meeting, Person, Post
 from governance.rules import attendance
-from governance.states import MeetingState
+from governance.states import CALLED_OFF, MeetingState
 from signpost.background.mail import CALENDAR_FILE_TYPE
 from signpost.dates import format_date_time
 from signpost.mail import send_notification
+
+# Meetings have no recorded end time.
+ASSUMED_LENGTH = timedelta(hours=2)
 
 
 def notify_papers_published(meeting: Meeting) -> None:
@@ -90,7 +95,7 @@ def _notify_members(meeting: Meeting, heading: str, paragraphs: list[str], *, wi
         attachments = []
         alternatives = []
         if with_calendar:
-            name, content, media_type = ical.build_attachment(meeting, url=url, recipient=address)
+            name, content, media_type = build_attachment(meeting, url=url, recipient=address)
             # Outlook applies an entry that is an alternative to the text. Other programs need a file to open.
             alternatives.append((content, media_type))
             attachments.append((name, content.encode(), CALENDAR_FILE_TYPE))
@@ -123,3 +128,35 @@ def _format_details(meeting: Meeting) -> str:
     if not meeting.place and not meeting.join_url:
         lines.insert(0, "Venue: to be confirmed")
     return "\n".join(lines)
+
+
+def build_attachment(meeting: Meeting, *, url: str, recipient: str) -> tuple[str, str, str]:
+    """Return the file name, content and media type of an entry that replaces any earlier one for the meeting."""
+    from icalendar import Calendar, Event  # noqa: PLC0415 (slow to import)
+
+    is_off = meeting.state in CALLED_OFF
+    starts_at = meeting.starts_at.astimezone(UTC)
+    event = Event()
+    event.add("uid", str(uuid5(NAMESPACE_URL, url)))
+    event.add("sequence", meeting.history.count())
+    event.add("dtstamp", timezone.now())
+    event.add("dtstart", starts_at)
+    event.add("dtend", starts_at + ASSUMED_LENGTH)
+    event.add("status", "CANCELLED" if is_off else "CONFIRMED")
+    # Some calendars ignore the status, so the title gives it too.
+    event.add("summary", f"{meeting.get_state_display()}: {meeting.body_name}" if is_off else meeting.body_name)
+    event.add("location", meeting.place)
+    lines = [str(detail) for detail in list_details(meeting, for_members=True, is_over=is_off)]
+    lines += [f"Agenda and papers: {url}", "The end time is an estimate. Send apologies to the clerk."]
+    event.add("description", "\n".join(lines))
+    event.add("url", url)
+    event.add("organizer", f"mailto:{parseaddr(settings.DEFAULT_FROM_EMAIL)[1]}")
+    event.add("attendee", f"mailto:{recipient}", parameters={"rsvp": "FALSE"})
+
+    method = "CANCEL" if is_off else "REQUEST"
+    calendar = Calendar()
+    calendar.add("prodid", "-//Signpost//Meetings//EN")
+    calendar.add("version", "2.0")
+    calendar.add("method", method)
+    calendar.add_component(event)
+    return "meeting.ics", calendar.to_ical().decode(), f"text/calendar; method={method}"

@@ -4,20 +4,19 @@ from functools import partial
 
 from django.urls import path
 
-from governance.meetings.admin import actions, home_tasks, import_views, views
-from governance.meetings.admin.action_items import actions as action_item_actions
-from governance.meetings.admin.action_items.registers import ActionRegisterViewSet
+from governance.meetings import public as downloads
+from governance.meetings import public as public_views
+from governance.meetings.admin import action_items as action_item_actions
+from governance.meetings.admin import actions, home_tasks, import_views, my_papers, views
+from governance.meetings.admin import attendance as attendance_actions
+from governance.meetings.admin import attendance as attendance_views
+from governance.meetings.admin import papers as paper_actions
+from governance.meetings.admin import work_programme as work_programme_actions
+from governance.meetings.admin.action_items import ActionRegisterViewSet
 from governance.meetings.admin.agenda import actions as agenda_actions
 from governance.meetings.admin.agenda import views as agenda_views
-from governance.meetings.admin.attendance import actions as attendance_actions
-from governance.meetings.admin.attendance import views as attendance_views
-from governance.meetings.admin.papers import actions as paper_actions
-from governance.meetings.admin.papers import my_papers
-from governance.meetings.admin.work_programme import actions as work_programme_actions
-from governance.meetings.admin.work_programme.registers import WorkProgrammeRegisterViewSet
-from governance.meetings.draft_papers.admin import actions as draft_paper_actions
-from governance.meetings.public import downloads
-from governance.meetings.public import views as public_views
+from governance.meetings.admin.work_programme import WorkProgrammeRegisterViewSet
+from governance.meetings.draft_papers import admin as draft_paper_actions
 from governance.ui import site
 from governance.ui.home_tasks import OfficerTasks
 from signpost import features

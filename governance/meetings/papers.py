@@ -10,10 +10,22 @@ from governance.core.files import storage
 from governance.core.ledger.serializers import subject_of
 from governance.core.redaction import report_files
 from governance.core.redaction.permissions import readers_of
-from governance.documents import approval_status, text_diff
+from governance.documents import approval_status, attachments, text_diff
 from governance.documents.actions import snapshots
 from governance.documents.text_diff import Difference
-from governance.models import CLOSED, AgendaItem, Decision, KeptFile, Meeting, Paper, Pin, Submission, Withholding
+from governance.models import (
+    CLOSED,
+    AgendaItem,
+    Appendix,
+    Decision,
+    Edition,
+    KeptFile,
+    Meeting,
+    Paper,
+    Pin,
+    Submission,
+    Withholding,
+)
 from governance.models.hiding.paper_files import FILE_PART
 from governance.models.hiding.reader import Redactor, as_the_public
 from governance.models.hiding.related_rows import by_kind
@@ -317,3 +329,34 @@ def validate_integrity(paper: Paper) -> list[str]:
             )
         ]
     return []
+
+
+def describe_copies(paper: Paper, *, with_titles: bool) -> list[str]:
+    """Name each other copy. Titles are limited to those that the current officer may read."""
+    hashes = _get_hashes(paper)
+    is_copy = Q(file__sha256__in=hashes) | Q(pin__files__sha256__in=hashes)
+    if paper.pin_id:
+        is_copy |= Q(pin=paper.pin_id)
+    others = Paper.objects.filter(is_copy, is_removed=False).exclude(pk=paper.pk)
+    places = [f"paper {other.number} of {other.meeting}" for other in others.distinct()]
+
+    snapshots = Pin.objects.filter(files__sha256__in=hashes).exclude(papers=paper)
+    for edition in Edition.objects.filter(pins__in=snapshots).distinct():
+        name = f"“{edition}”" if with_titles else f"a strategy or plan (edition:{edition.pk})"
+        places.append(f"an attachment to {name}")
+
+    if Appendix.objects.filter(file__sha256__in=hashes, removed_at=None).exists():
+        places.append("a draft’s appendix, which later boards will not get")
+
+    for document in attachments.find_documents(hashes):
+        name = f"document {document.pk}"
+        if with_titles and not attachments.is_hidden_from_current_user(type(document), document.pk):
+            name = f"“{document.title}”"
+        places.append(f"{name} in the document library")
+    return places
+
+
+def _get_hashes(paper: Paper) -> set[str]:
+    if paper.pin:
+        return {file.sha256 for file in paper.pin.files.all()}
+    return {paper.file.sha256} if paper.file else set()

@@ -13,7 +13,7 @@ from governance.documents import text_diff
 from governance.documents.admin.hidden_content import DraftAttachmentsMixin
 from governance.documents.admin.implication_forms import ImplicationReviewMixin
 from governance.meetings import papers
-from governance.meetings.admin.agenda.forms import PrivateForm
+from governance.meetings.admin.agenda.actions import PrivateForm
 from governance.models import Edition, Meeting, Passage, Route, RouteStage, Submission
 from governance.rules import approval_routes
 from governance.states import Outcome

@@ -4,7 +4,7 @@ from typing import Any
 
 from governance.decisions.actions import amend, confirm, delegated, duty_overrides, publish, queries
 from governance.decisions.admin.correction import CorrectDecisionView
-from governance.decisions.admin.external.forms import PublishForm
+from governance.decisions.admin.external import PublishForm
 from governance.decisions.admin.forms import (
     ApproveOverrideForm,
     BetweenMeetingsForm,

@@ -20,7 +20,7 @@ from governance.decisions.admin.decision_forms import (
     VotesForm,
     get_conditions_initial,
 )
-from governance.decisions.admin.external.forms import build_publication_field
+from governance.decisions.admin.external import build_publication_field
 from governance.decisions.admin.forms import BetweenMeetingsForm, QueriesMixin
 from governance.decisions.conditions.actions import discharge
 from governance.decisions.conditions.admin.forms import RerecordDischargeForm

@@ -14,7 +14,7 @@ from governance.decisions.admin.decision_forms import ConditionFormSet, Conditio
 from governance.decisions.conditions import text_changes
 from governance.documents.admin.hidden_content import DraftAttachmentsMixin
 from governance.meetings.actions import private_session
-from governance.meetings.admin.papers.hidden_content import check_private_edition, check_private_item
+from governance.meetings.admin.hidden_content import check_private_edition, check_private_item
 from governance.models import (
     OPEN_STATES,
     Access,

@@ -3,7 +3,7 @@
 Only the clerk can do this, after the meeting starts. The data is locked once something based on it is confirmed.
 """
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from datetime import time, timedelta
 from itertools import pairwise
 from typing import Any
@@ -15,11 +15,22 @@ from governance.core import permissions
 from governance.core.ledger import chain, embargo
 from governance.core.permissions import validate_clerk
 from governance.exceptions import raise_if_errors, validate_reason
-from governance.models import AgendaItem, Attendance, Confirmation, Interest, Meeting, Membership, Minutes, Person, Post
+from governance.models import (
+    AgendaItem,
+    Apology,
+    Attendance,
+    Confirmation,
+    Interest,
+    Meeting,
+    Membership,
+    Minutes,
+    Person,
+    Post,
+)
 from governance.rules import agenda, terms_of_reference
 from governance.rules import attendance as attendance_rules
 from governance.rules.attendance import AttendancePeriod
-from governance.states import MeetingState
+from governance.states import TO_COME, MeetingState
 from signpost.dates import format_time
 from signpost.errors import ErrorDetail
 
@@ -368,3 +379,33 @@ def _serialize_stretch(stretch: AttendancePeriod) -> dict[str, Any]:
         "left": f"{stretch.left:%H:%M}" if stretch.left else None,
         "mode": Attendance.Mode.ONLINE if stretch.online else Attendance.Mode.IN_ROOM,
     }
+
+
+def record_apologies(*, meeting: Meeting, members: Collection[Membership], by: Person) -> Meeting:
+    """Record apologies from `members`, and withdraw anyone else's."""
+    with chain.write_transaction():
+        meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
+        raise_if_errors(validate_apologies(meeting=meeting, members=members, by=by))
+        withdraw_apologies(meeting=meeting, except_from=members, by=by)
+        existing = {apology.membership_id: apology for apology in meeting.apologies.all()}
+        for member in members:
+            apology = existing.get(member.pk) or Apology(meeting=meeting, membership=member)
+            if apology.pk is None or apology.is_withdrawn:
+                apology.is_withdrawn = False
+                chain.save_with_entry(apology, action="apology.recorded", by=by)
+        return meeting
+
+
+def validate_apologies(*, meeting: Meeting, by: Person, members: Collection[Membership] = ()) -> list[str]:
+    errors = validate_clerk(body=meeting.body, by=by)
+    if meeting.state not in TO_COME or meeting.starts_at <= timezone.now():
+        message = "This is not an upcoming meeting. Once a meeting starts, record apologies under Attendance."
+        errors.append(ErrorDetail(message, code="meeting_not_upcoming"))
+    return errors + [error for member in members for error in validate_member_on_date(meeting, member)]
+
+
+def withdraw_apologies(*, meeting: Meeting, by: Person, except_from: Collection[Membership] = ()) -> None:
+    """Withdraw a meeting's apologies. Call inside an action's transaction."""
+    for apology in meeting.apologies.filter(is_withdrawn=False).exclude(membership__in=except_from):
+        apology.is_withdrawn = True
+        chain.save_with_entry(apology, action="apology.withdrawn", by=by)

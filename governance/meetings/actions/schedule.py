@@ -13,7 +13,7 @@ from governance.core.ledger import chain
 from governance.core.permissions import validate_clerk
 from governance.exceptions import raise_if_errors
 from governance.meetings import emails
-from governance.meetings.actions import apologies
+from governance.meetings.actions import attendance
 from governance.meetings.actions.base import run_elsewhere_error
 from governance.meetings.details import find_changes, validate_details
 from governance.models import (
@@ -79,7 +79,7 @@ def move_meeting(*, meeting: Meeting, starts_at: datetime, by: Person, **details
     if timezone.localdate(starts_at) != timezone.localdate(old_start):
         meeting.date_stated = ""
         if is_upcoming:
-            apologies.withdraw_apologies(meeting=meeting, by=by)
+            attendance.withdraw_apologies(meeting=meeting, by=by)
     meeting.starts_at = starts_at
     for name, text in changes.items():
         setattr(meeting, name, text)

@@ -9,7 +9,7 @@ from governance.core.permissions import validate_clerk
 from governance.core.redaction import actions as redaction_actions
 from governance.exceptions import raise_if_errors, validate_reason
 from governance.meetings import papers
-from governance.meetings.paper_copies import describe_copies
+from governance.meetings.papers import describe_copies
 from governance.models import Paper, Person, Withholding
 from governance.models.hiding.paper_files import FILE_PART
 from signpost.errors import ErrorDetail

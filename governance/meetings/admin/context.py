@@ -21,20 +21,22 @@ from governance.core.ledger import corrections, visibility
 from governance.core.redaction import permissions as redaction_permissions
 from governance.decisions import sign_off
 from governance.decisions.actions import ask_chair
-from governance.decisions.admin.external import presenters as external_presenters
 from governance.decisions.conditions import agenda_items
 from governance.meetings import emails, papers, work_programme
 from governance.meetings.actions import agenda as agenda_actions
 from governance.meetings.actions import attendance as attendance_actions
+from governance.meetings.actions import external as external_meetings
 from governance.meetings.actions import schedule
 from governance.meetings.admin import next_step
-from governance.meetings.admin.agenda.forms import AgendaItemForm
-from governance.meetings.admin.attendance.forms import AttendanceForm, attendance_forms
+from governance.meetings.admin.agenda.actions import AgendaItemForm
+from governance.meetings.admin.agenda.panel import get_current_decisions
+from governance.meetings.admin.attendance_forms import AttendanceForm, attendance_forms
 from governance.meetings.admin.progress import Progress
 from governance.meetings.exports import registry as export_registry
 from governance.meetings.minutes.actions import minutes as minutes_actions
 from governance.meetings.minutes.exports import minutes as minutes_export
 from governance.models import (
+    AgendaItem,
     Condition,
     Meeting,
     MeetingAction,
@@ -53,6 +55,7 @@ from governance.ui.meeting_steps import Step
 from governance.ui.record_urls import get_record_url
 from signpost.exports.outline import Outline, Part
 
+ITEM_ACTIONS = ("outcome", "recommend", "make-exempt", "make-public")
 _ACTION_ITEM_ACTIONS = ("progress", "answer", "close", "correct")
 _DOCUMENTS = {
     Step.AGENDA: ("agenda", "pack"),
@@ -75,7 +78,7 @@ def render_meeting(
     by = get_current_person(request)
     steps_context = next_step.get_steps_context(meeting, by)
     if meeting.is_external:
-        context = external_presenters.get_meeting_context(request, meeting, by) | steps_context
+        context = get_meeting_context(request, meeting, by) | steps_context
         return render_admin(
             request, "governance/admin/decisions/external/meeting.html", str(meeting), crumb(), **context
         )
@@ -276,3 +279,34 @@ def _describe_sign_off(meeting: Meeting) -> SignOffStatus | None:
         when = f"once item{pluralize(items)} {numbers} {pluralize(items, 'is,are')} recorded, or else tomorrow morning"
     sentence = f"The chair has not been asked to confirm yet. They will get one email {when}."
     return SignOffStatus(sentence, is_asked=False)
+
+
+def get_meeting_context(request: HttpRequest, meeting: Meeting, by: Person | None) -> dict[str, Any]:
+    minutes = minutes_actions.latest(meeting)
+    minutes_action = "correct-minutes" if minutes or meeting.official_record_url else "add-minutes"
+    decisions = get_current_decisions(meeting)
+    items = []
+    for item in meeting.agenda.select_related("submission__passage__edition").prefetch_related("actions"):
+        follow_ups = [(action, action_registry.get_available("action", action, by)) for action in item.actions.all()]
+        decision = decisions.get(item.pk)
+        correct = {"title": action_registry.get_available("item", item, by, names=("correct-title",))}
+        if decision:
+            correct["decision"] = action_registry.get_available("decision", decision, by, names=("correct-record",))
+        items.append((item, decision, correct, _get_item_actions(item, by), follow_ups))
+    return {
+        "meeting": meeting,
+        "corrected_on": corrections.get_corrected_on(meeting),
+        "meeting_actions": action_registry.get_available("meeting", meeting, by, names=("edit", "cancel")),
+        "items": items,
+        "minutes": minutes,
+        "opens_signed": minutes is not None and redaction_permissions.can_open_files(minutes, request.user),
+        "minutes_actions": action_registry.get_available("meeting", meeting, by, names=(minutes_action,)),
+    }
+
+
+def _get_item_actions(item: AgendaItem, by: Person | None) -> list[AvailableAction]:
+    actions = action_registry.get_available("item", item, by, names=ITEM_ACTIONS)
+    if item.submission and external_meetings.find_sent_item(item.submission) == item:
+        edition = item.submission.passage.edition
+        return action_registry.get_available("edition", edition, by, names=("their-decision",)) + actions
+    return actions

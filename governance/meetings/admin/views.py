@@ -25,7 +25,7 @@ from governance.meetings.admin.context import crumb, get_meeting, parts, render_
 from governance.meetings.admin.forms import MeetingForm
 from governance.meetings.admin.import_views import MeetingImportView
 from governance.meetings.exports import registry as export_registry
-from governance.meetings.public.downloads import as_file
+from governance.meetings.public import as_file
 from governance.models import AgendaItem, Body, Meeting, Paper, Person, Submission
 from governance.models.meeting_fields import DETAIL_FIELDS
 from governance.overview.next_steps import meetings as meeting_steps

@@ -2,15 +2,14 @@
 
 from django.urls import path
 
-from governance.meetings.forward_plan import public
-from governance.meetings.forward_plan.admin import actions, home_tasks
-from governance.meetings.forward_plan.admin.registers import ForwardPlanRegisterViewSet
+from governance.meetings.forward_plan import admin, public
+from governance.meetings.forward_plan.admin import ForwardPlanRegisterViewSet
 from governance.ui import site
 from governance.ui.home_tasks import OfficerTasks
 from signpost import features
 
 site.add_register(ForwardPlanRegisterViewSet(), order=10)
-site.add_buttons(actions.ACTIONS, order=90)
-features.add_tasks(OfficerTasks(home_tasks.get_tasks))
+site.add_buttons(admin.ACTIONS, order=90)
+features.add_tasks(OfficerTasks(admin.get_tasks))
 
 site.public_urls.add(path("forward-plan/", public.plan, name="forward-plan"))

@@ -1,6 +1,6 @@
 """Register the screens for minutes."""
 
-from governance.meetings.minutes.admin import actions
+from governance.meetings.minutes import admin
 from governance.ui import site
 
-site.add_buttons(actions.ACTIONS, order=80)
+site.add_buttons(admin.ACTIONS, order=80)

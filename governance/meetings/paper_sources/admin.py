@@ -9,9 +9,9 @@ from django.urls import reverse
 from django.utils.html import format_html
 
 from governance.core.permissions import get_clerked_bodies
-from governance.meetings.admin.papers.forms import describe_oversight
-from governance.meetings.paper_copies import describe_copies
+from governance.meetings.admin.papers import describe_oversight
 from governance.meetings.paper_sources import actions, selectors
+from governance.meetings.papers import describe_copies
 from governance.models import Paper, PaperSource
 from governance.ui.action_view import GovernanceActionView
 from governance.ui.base import get_current_person

@@ -11,7 +11,7 @@ from django.utils import timezone
 from wagtail.admin.ui.components import Component
 
 from governance.audit import integrity
-from governance.meetings.admin.papers import my_papers
+from governance.meetings.admin import my_papers
 from governance.meetings.volumes import list_supplements
 from governance.models import Appointment, Meeting, Membership, Post
 from governance.overview.next_steps.meetings import get_next_steps

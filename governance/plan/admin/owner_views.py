@@ -13,7 +13,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_safe
 from wagtail.admin.auth import user_passes_test
 
-from governance.meetings.admin.papers.my_papers import ACTIONS
+from governance.meetings.admin.my_papers import ACTIONS
 from governance.models import Body, Person, PlanAction, PlanYear, ProgressUpdate, ReportingRound, Risk, SubmittedUpdate
 from governance.plan import selectors
 from governance.plan.actions import progress as progress_actions

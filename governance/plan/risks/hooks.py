@@ -4,7 +4,7 @@ from typing import Any
 
 from django.urls import include, path
 
-from governance.meetings.admin.papers.my_papers import PAPERS
+from governance.meetings.admin.my_papers import PAPERS
 from governance.plan.risks import admin
 from governance.ui import site
 from governance.ui.base import can_view_governance

@@ -2,7 +2,7 @@
 
 from django.urls import include, path
 
-from governance.meetings.admin.papers.my_papers import PAPERS
+from governance.meetings.admin.my_papers import PAPERS
 from governance.plan.admin import owner_views
 from governance.plan.outturn import admin as outturn_views
 from governance.plan.rounds import public

@@ -23,7 +23,7 @@ from governance.meetings.actions import private_session
 from governance.meetings.exports import decision_notice
 from governance.meetings.minutes.actions.minutes import confirm_minutes, publish_minutes
 from governance.meetings.minutes.actions.notes import write_notes
-from governance.meetings.minutes.exports import corrected_decisions, minutes
+from governance.meetings.minutes.exports import minutes
 from governance.models import OPEN_STATES, Access, Basis, Body, Condition, Decision, LedgerPayload, Post
 from governance.reports import sections
 from governance.rules.types import Privacy, Resolution
@@ -282,12 +282,10 @@ def test_public_record_has_the_right_outcome_on_the_meetings_date(
 def test_minutes_change_only_under_the_corrected_item():
     values = {"number": "2", "title": "Plan", "old_lines": [], "old_labels": ["Lost"], "new_lines": ["Carried"]}
 
-    edited = corrected_decisions.replace_decision(
-        "# 1. Plan B\nLost\n# 2. Plan\n# Debate\nLost, sadly\n# 3. C\nLost", **values
-    )
+    edited = minutes.replace_decision("# 1. Plan B\nLost\n# 2. Plan\n# Debate\nLost, sadly\n# 3. C\nLost", **values)
 
     assert edited == "# 1. Plan B\nLost\n# 2. Plan\n# Debate\nCarried\n# 3. C\nLost"
-    assert "Carried" in corrected_decisions.replace_decision("Minutes with no headings.", **values)
+    assert "Carried" in minutes.replace_decision("Minutes with no headings.", **values)
 
 
 def test_private_decision_between_meetings_stays_private_until_opened(client, send_board):

@@ -11,7 +11,7 @@ from governance.bodies.actions import appointments, memberships
 from governance.bodies.actions import terms as terms_actions
 from governance.exceptions import ActionError
 from governance.meetings.actions import agenda, attendance, schedule, status
-from governance.meetings.admin.attendance.forms import attendance_forms
+from governance.meetings.admin.attendance_forms import attendance_forms
 from governance.meetings.minutes.actions import minutes as minutes_actions
 from governance.models import AgendaItem, Attendance, Interest, LedgerEntry, LegalKind, Membership, Post, Seat, Terms
 from governance.rules import attendance as attendance_rules

@@ -11,7 +11,7 @@ from icalendar import Calendar
 from governance.bodies.actions.memberships import seat_member
 from governance.decisions.actions.meeting_dates import correct_meeting
 from governance.exceptions import ActionError
-from governance.meetings.actions import agenda, apologies, papers, schedule, status, work_programme
+from governance.meetings.actions import agenda, attendance, papers, schedule, status, work_programme
 from governance.meetings.papers import notice
 from governance.models import AgendaItem, LedgerPayload, LegalKind, Seat
 from governance.overview.next_steps.meetings import list_steps
@@ -169,7 +169,7 @@ def test_a_supplement_is_due_by_the_notice_deadline(cast, meeting):
 
 
 def test_apologies_lapse_when_the_day_changes(cast, meeting, members):
-    apologies.record_apologies(meeting=meeting, members=members, by=cast.clerk)
+    attendance.record_apologies(meeting=meeting, members=members, by=cast.clerk)
 
     correct_meeting(
         meeting=meeting, reason="Room clash.", starts_at=meeting.starts_at + timedelta(days=2), place="", by=cast.clerk
@@ -179,13 +179,13 @@ def test_apologies_lapse_when_the_day_changes(cast, meeting, members):
 
 
 def test_apologies_need_the_clerk_a_member_and_an_upcoming_meeting(cast, meeting, members):
-    assert apologies.validate_apologies(meeting=meeting, by=cast.lead)
+    assert attendance.validate_apologies(meeting=meeting, by=cast.lead)
     with raises_code(ActionError, "not_a_member_on_date"):
-        apologies.record_apologies(
+        attendance.record_apologies(
             meeting=meeting, members=[making.member(cast.wellbeing, Seat.NHS, "Dee")], by=cast.clerk
         )
     with making.clock(meeting.starts_at + timedelta(minutes=1)), raises_code(ActionError, "meeting_not_upcoming"):
-        apologies.record_apologies(meeting=meeting, members=members, by=cast.clerk)
+        attendance.record_apologies(meeting=meeting, members=members, by=cast.clerk)
 
 
 def test_a_report_to_scrutiny_is_for_discussion_by_default():

@@ -24,7 +24,7 @@ from governance.meetings.actions import (
     work_programme,
 )
 from governance.meetings.actions import papers as paper_actions
-from governance.meetings.admin.agenda.forms import CloseItemForm
+from governance.meetings.admin.agenda.actions import CloseItemForm
 from governance.meetings.minutes.actions import minutes as minutes_actions
 from governance.models import (
     Access,

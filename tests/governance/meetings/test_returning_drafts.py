@@ -12,7 +12,7 @@ from governance.core.files.actions import store_file
 from governance.core.redaction.actions import withhold
 from governance.decisions.actions import confirm
 from governance.meetings.actions import agenda, papers, schedule, status, takedowns
-from governance.meetings.admin.papers.forms import PublishForm
+from governance.meetings.admin.papers import PublishForm
 from governance.models import Access, ErasureRequest, Paper, Post
 from governance.privacy.actions import erase
 from governance.states import Outcome

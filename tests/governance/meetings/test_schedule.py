@@ -13,6 +13,7 @@ from governance.decisions.actions import record as record_actions
 from governance.documents import approval_status
 from governance.exceptions import ActionError
 from governance.meetings import papers as meeting_papers
+from governance.meetings import public as meeting_presenters
 from governance.meetings.actions import (
     action_items,
     attendance,
@@ -25,8 +26,7 @@ from governance.meetings.actions import (
 )
 from governance.meetings.actions import agenda as agenda_actions
 from governance.meetings.actions.external import record_past_meeting
-from governance.meetings.admin.agenda.forms import AgendaItemForm
-from governance.meetings.public import presenters as meeting_presenters
+from governance.meetings.admin.agenda.actions import AgendaItemForm
 from governance.models import (
     Access,
     AgendaItem,

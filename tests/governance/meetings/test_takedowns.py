@@ -10,7 +10,7 @@ from governance.core.files.actions import store_file
 from governance.core.redaction.actions import withhold
 from governance.exceptions import ActionError
 from governance.meetings.actions import agenda, papers, schedule, status, takedowns
-from governance.meetings.admin.papers.forms import describe_oversight
+from governance.meetings.admin.papers import describe_oversight
 from governance.meetings.packs.content import load_content
 from governance.meetings.papers import current_papers, is_taken_down, status_label
 from governance.models import ErasureRequest, Post, Withholding

@@ -18,7 +18,7 @@ from governance.exceptions import ActionError
 from governance.indicators import actions
 from governance.indicators.periods import parse_period
 from governance.indicators.selectors import get_series
-from governance.meetings.admin.papers.my_papers import PAPERS
+from governance.meetings.admin.my_papers import PAPERS
 from governance.middleware import OfficerReadingMiddleware, PublicReadingMiddleware
 from governance.models import Body, Indicator, LedgerPayload, Measure, Pin, Post, Reading
 from governance.models.hiding.reader import unredacted

@@ -9,7 +9,7 @@ from django.utils import timezone
 from cms.repairs.indicators import set_default_questions, stop_judging_appeals
 from governance.indicators import actions
 from governance.indicators.selectors import get_series
-from governance.meetings.admin.papers.my_papers import PAPERS
+from governance.meetings.admin.my_papers import PAPERS
 from governance.models import Indicator, LedgerEntry
 from governance.plan.actions import content
 from governance.plan.scorecard import get_scorecard

@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from governance.approvals.admin.viewsets import RouteStageViewSet, RouteViewSet
 from governance.bodies.admin.viewsets import BodyAdmin, PersonAdmin
-from governance.decisions.admin.viewsets import DecisionViewSet
+from governance.decisions.admin.views import DecisionViewSet
 from governance.meetings.exports import registry as export_registry
 from governance.models import AgendaItem, Decision, LedgerEntry, LedgerPayload, Route
 from governance.overview import record_page

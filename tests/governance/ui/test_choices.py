@@ -15,7 +15,7 @@ from governance.decisions.admin.decision_forms import FormalitiesForm, InterestF
 from governance.decisions.admin.forms import LinkForm, OverrideForm
 from governance.documents.admin.forms import StartDraftForm
 from governance.meetings.actions.work_programme import refer_item
-from governance.meetings.admin.work_programme.forms import ReferForm
+from governance.meetings.admin.work_programme import ReferForm
 from governance.meetings.forward_plan.actions import plan_decision
 from governance.models import Access, Consultation, Membership, Post, Route
 from governance.rules.types import Formalities, Privacy

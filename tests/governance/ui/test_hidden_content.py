@@ -13,7 +13,7 @@ from governance.core.files.actions import store_file
 from governance.decisions.admin.forms import MakePublicForm
 from governance.decisions.conditions.admin.forms import SendChangesForm
 from governance.meetings.actions import agenda, papers, private_session, schedule
-from governance.meetings.admin.papers.forms import PublishForm
+from governance.meetings.admin.papers import PublishForm
 from governance.models import Access, AgendaItem, Consultation, Decision
 from governance.ui.buttons.registry import ACTIONS
 from signpost.hidden_content.forms import TICK

@@ -23,14 +23,7 @@ from governance.core.files.actions import store_file
 from governance.decisions.actions import confirm, meeting_dates
 from governance.decisions.conditions.actions import discharge
 from governance.documents.actions import editions, implications, reviews
-from governance.meetings.actions import (
-    action_items,
-    agenda,
-    apologies,
-    papers,
-    private_session,
-    work_programme,
-)
+from governance.meetings.actions import action_items, agenda, attendance, papers, private_session, work_programme
 from governance.meetings.minutes import minutes_text
 from governance.meetings.minutes.actions import approval as approval_actions
 from governance.meetings.minutes.actions import minutes as minutes_actions
@@ -180,7 +173,7 @@ def _prepare_next_meeting(board: Body, clerk: Person, today: date) -> None:
         reason="The room is booked from 10:30am.",
         by=clerk,
     )
-    apologies.record_apologies(meeting=meeting, members=[board.memberships.get(person__name="Ingrid Vale")], by=clerk)
+    attendance.record_apologies(meeting=meeting, members=[board.memberships.get(person__name="Ingrid Vale")], by=clerk)
 
 
 def _add_implications(health: Body, lead: Person, clerk: Person, today: date) -> None:

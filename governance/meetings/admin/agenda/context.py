@@ -13,7 +13,7 @@ from governance.decisions.admin.decision_forms import ItemForms
 from governance.meetings import papers
 from governance.meetings.actions import agenda as agenda_actions
 from governance.meetings.admin.agenda.panel import ItemActions, ItemPanel
-from governance.meetings.admin.attendance.forms import AttendanceForm
+from governance.meetings.admin.attendance_forms import AttendanceForm
 from governance.meetings.admin.context import (
     crumb,
     get_attendance_context,

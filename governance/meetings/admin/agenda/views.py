@@ -12,9 +12,9 @@ from governance.decisions.admin import public_heading
 from governance.exceptions import ActionError
 from governance.meetings.actions import agenda
 from governance.meetings.admin.agenda import panel as agenda_item_panel
+from governance.meetings.admin.agenda.actions import AgendaItemForm
 from governance.meetings.admin.agenda.context import render_item
-from governance.meetings.admin.agenda.forms import AgendaItemForm
-from governance.meetings.admin.attendance.views import save_attendance, update_decisions
+from governance.meetings.admin.attendance import save_attendance, update_decisions
 from governance.meetings.admin.context import get_meeting, get_waiting_submissions, render_meeting
 from governance.meetings.admin.progress import Progress
 from governance.models import AgendaItem, Person, Terms

@@ -1,6 +1,7 @@
 """The minutes of a meeting: attendance and, for each item, its interests, decisions and actions."""
 
-from collections.abc import Iterator
+import re
+from collections.abc import Collection, Iterator
 
 from django.db.models import Prefetch, Q
 from django.utils import timezone
@@ -12,7 +13,7 @@ from governance.decisions import selectors as decision_selectors
 from governance.meetings.exports import attendance_list, formatting
 from governance.meetings.minutes import minutes_text, previous_minutes
 from governance.meetings.minutes.actions import minutes as minutes_actions
-from governance.meetings.minutes.exports import corrected_decisions, minutes_record, minutes_shortfalls
+from governance.meetings.minutes.exports import minutes_record
 from governance.meetings.minutes.exports.minutes_record import format_label
 from governance.models import AgendaItem, Condition, Decision, Meeting, MeetingAction, Minutes
 from governance.models.decisions.decision import DecisionQuerySet, Status
@@ -21,6 +22,7 @@ from governance.rules import exempt_information
 from signpost.exports.outline import Bullets, Outline, Paragraph, Part, as_text, paragraphs
 from signpost.exports.outline import parse_text as as_parts
 
+_NUMBERED_HEADING = re.compile(r"# (?:item )?(\d\w*)", re.IGNORECASE)
 _DRAFT = "Draft, not yet confirmed"
 _CONFIRMED = "Confirmed at the meeting of "
 _MEETING_DETAILS = "Date, time or venue"
@@ -89,7 +91,7 @@ def _apply_correction(text: str, decision: Decision, item: AgendaItem) -> str:
     corrected_since = [version.pk for version in decision.correction_chain if version.pk > first.pk]
     versions = Decision.records.filter(Q(agenda_item=item) | Q(pk__in=corrected_since))
     earlier = list(versions.filter(pk__lt=decision.pk).for_the_public())
-    return corrected_decisions.replace_decision(
+    return replace_decision(
         text,
         number=item.display_number,
         title=exempt_information.title(redacted(item)),
@@ -146,7 +148,7 @@ def _describe_outdated_shortfalls(written: Minutes) -> Iterator[str]:
         shortfall = " ".join(sentences)
         if shortfall not in text:
             yield f"As a result, item {number} has this procedural shortfall: {shortfall}"
-        elif not shortfall and minutes_shortfalls.LABEL in text:
+        elif not shortfall and minutes_record.SHORTFALL_LABEL in text:
             yield f"As corrected, item {number} has no procedural shortfall."
 
 
@@ -193,8 +195,8 @@ def generate_plain_parts(meeting: Meeting) -> Iterator[Part]:
 def _decision(decision: Decision, item: AgendaItem) -> Iterator[Part]:
     yield from minutes_record.label_wording(decision, item)
     yield from minutes_record.describe_corrections(decision)
-    shortfall = " ".join(minutes_shortfalls.list_sentences(decision, item))
-    yield from paragraphs(shortfall, label=minutes_shortfalls.LABEL)
+    shortfall = " ".join(minutes_record.list_shortfalls(decision, item))
+    yield from paragraphs(shortfall, label=minutes_record.SHORTFALL_LABEL)
     yield from minutes_record.describe_details(decision, item, with_quorum=True)
 
 
@@ -216,3 +218,51 @@ def _corrected_actions(written: Minutes | None) -> Iterator[Part]:
             yield Paragraph(
                 f"{correction_notes.describe_action(action)} “{line}”", corrections.format_note(corrected_on)
             )
+
+
+def replace_decision(
+    text: str, *, number: str, title: str, old_lines: Collection[str], old_labels: Collection[str], new_lines: list[str]
+) -> str:
+    """Replace the lines under an item that were generated for its decision, or that start with a wrong outcome.
+
+    The clerk's own sentences stay. If the item has no heading, the decision goes first, under a new one.
+    """
+    lines = [line.strip() for line in text.splitlines()]
+    start = _find_heading(lines, number, title)
+    if start is None:
+        return "\n".join([f"# {number}. {title} (corrected decision)", *new_lines, "", "# Minutes as written", *lines])
+    end = _find_section_end(lines, start)
+    section: list[str] = []
+    position = None
+    for line in lines[start:end]:
+        is_decision = line in old_lines or line in new_lines or line.startswith(tuple(old_labels))
+        if not is_decision:
+            section.append(line)
+        elif position is None:
+            position = len(section)
+    if position is None:
+        position = len(section)
+    return "\n".join([*lines[:start], *section[:position], *new_lines, *section[position:], *lines[end:]])
+
+
+def _find_heading(lines: list[str], number: str, title: str) -> int | None:
+    """Return the index of the item's heading. Its title counts for more than its number, which a clerk may change."""
+    headings = [index for index, line in enumerate(lines) if line.startswith("# ")]
+    by_title = [index for index in headings if title.casefold() in lines[index].casefold()]
+    by_number = [index for index in headings if _read_number(lines[index]) == number]
+    by_both = [index for index in by_title if index in by_number]
+    return next(iter(by_both or by_title or by_number), None)
+
+
+def _find_section_end(lines: list[str], start: int) -> int:
+    """Return the index of the next item's heading. A numbered item can have unnumbered subheadings."""
+    is_numbered = bool(_read_number(lines[start]))
+    for index in range(start + 1, len(lines)):
+        if lines[index].startswith("# ") and (_read_number(lines[index]) or not is_numbered):
+            return index
+    return len(lines)
+
+
+def _read_number(line: str) -> str:
+    match = _NUMBERED_HEADING.match(line)
+    return match[1] if match else ""

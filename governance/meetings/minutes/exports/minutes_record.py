@@ -1,26 +1,31 @@
 """The parts of the minutes that come from the meeting's record, and their place among the clerk's notes."""
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from django.db.models import Prefetch, QuerySet
+from django.template.defaultfilters import pluralize
 from django.utils.html import format_html, format_html_join
+from django.utils.text import capfirst, get_text_list
 
-from governance.decisions import correction_notes, follow_up
+from governance.decisions import correction_notes, follow_up, shortfalls
 from governance.decisions import selectors as decision_selectors
 from governance.decisions.conditions import text_changes
+from governance.meetings import details
 from governance.meetings.exports import attendance_list, formatting
 from governance.meetings.minutes import minutes_text, previous_minutes
-from governance.meetings.minutes.exports import minutes_shortfalls
-from governance.meetings.minutes.exports.standing_items import StandingItems
 from governance.models import AgendaItem, Condition, Decision, Interest, Meeting, MeetingAction
 from governance.models.decisions.decision import Status
 from governance.models.hiding.reader import redacted
+from governance.rules import agenda, attendance, exempt_information, quorum, voting
 from governance.rules import attendance as attendance_rules
-from governance.rules import exempt_information, quorum, voting
 from governance.states import Outcome
 from signpost.exports.outline import Bullets, Heading, Paragraph, Part, PinnedText, paragraphs
 
+SHORTFALL_LABEL = "Procedural shortfall"
+_APOLOGIES = re.compile(r"\bapolog", re.IGNORECASE)
+_DECLARATIONS = re.compile(r"\b(declarations?|interests?)\b", re.IGNORECASE)
 _NOT_RESOLVED = (Outcome.REJECTED, Outcome.WITHDRAWN, Outcome.ENTERED_BY_MISTAKE)
 # A rescission or a correction keeps the label that names its kind.
 _PLAINLY_REJECTED = (Decision.Kind.RESOLUTION, Decision.Kind.DISCHARGE)
@@ -28,6 +33,66 @@ _SAYS_RESOLVED = re.compile(r"\W*(it was |the \w+ )?(unanimously )?resolved\b", 
 _SAYS_NOT_AGREED = "The following was not agreed:"
 _RESOLVES_TO_REJECT = re.compile(r"That .* (be rejected|is not met)\.?")
 _HEADING = re.compile(r"(<h[23]>.*?</h[23]>)", re.DOTALL)
+
+
+class StandingItems:
+    """Each section goes under its agenda item or, if there is none, after the attendance."""
+
+    def __init__(self, meeting: Meeting, items: Sequence[AgendaItem], notes: Mapping[str, str]) -> None:
+        self.meeting = meeting
+        self.notes = notes
+        self.public_items = [item for item in items if not exempt_information.is_private(item)]
+        self.has_private_items = len(self.public_items) < len(items)
+        self.attendance = list(
+            meeting.attendance.select_related("membership__person").order_by("membership__seat", "pk")
+        )
+        self.is_recorded = bool(self.attendance) and not details.removed_attendance(meeting)
+        self.apologies_item = self._find_item(_APOLOGIES)
+        self.declarations_item = self._find_item(_DECLARATIONS)
+
+    def build_sections(self, item: AgendaItem | None) -> dict[str, list[Part]]:
+        """Return the sections for an item, or with None those that have no item."""
+        sections = {}
+        if item == self.apologies_item:
+            sections[minutes_text.APOLOGIES] = self._minute_apologies()
+        if item == self.declarations_item:
+            sections[minutes_text.DECLARATIONS] = self._minute_declarations()
+        return sections
+
+    def _find_item(self, subject: re.Pattern[str]) -> AgendaItem | None:
+        for item in self.public_items:
+            is_standing = item.purpose == AgendaItem.Purpose.STANDING or agenda.is_standing_title(item.title)
+            if is_standing and subject.search(item.title):
+                return item
+        return None
+
+    def _minute_apologies(self) -> list[Part]:
+        sentence = attendance_list.describe_apologies(self.meeting, self.attendance)
+        if sentence and self.apologies_item:
+            return [Paragraph(sentence)]
+        if not sentence and self._can_say_none(self.apologies_item, _APOLOGIES):
+            return [Paragraph("There were no apologies for absence.")]
+        return []
+
+    def _minute_declarations(self) -> list[Part]:
+        """An interest in a private item is not public, and nor is whether there was one."""
+        declared = [(item, interest) for item in self.public_items for interest in item.interests.all()]
+        if declared:
+            return [
+                Paragraph(attendance.describe_interest(interest), f"Interest in item {item.display_number}")
+                for item, interest in declared
+                if item != self.declarations_item  # every item already lists its own
+            ]
+        if not self._can_say_none(self.declarations_item, _DECLARATIONS):
+            return []
+        if self.has_private_items:
+            return [Paragraph("There were no declarations of interest in the public items.")]
+        return [Paragraph("There were no declarations of interest.")]
+
+    def _can_say_none(self, item: AgendaItem | None, subject: re.Pattern[str]) -> bool:
+        """The clerk's note may give some that the record lacks, such as an officer's apologies."""
+        name = minutes_text.get_note_name(item) if item else minutes_text.OPENING
+        return self.is_recorded and not subject.search(self.notes.get(name, ""))
 
 
 def build_sections(meeting: Meeting, notes: Mapping[str, str]) -> dict[str, list[Part]]:
@@ -40,7 +105,7 @@ def build_sections(meeting: Meeting, notes: Mapping[str, str]) -> dict[str, list
         minutes_text.ATTENDANCE: attendance,
         **standing.build_sections(None),
         minutes_text.OPENING: to_parts(notes.get(minutes_text.OPENING, "")),
-        minutes_text.SHORTFALLS: list(minutes_shortfalls.summarise_shortfalls(items)),
+        minutes_text.SHORTFALLS: list(summarise_shortfalls(items)),
     }
     for item in items:
         sections |= _build_item_sections(item, standing, is_quorate)
@@ -254,3 +319,39 @@ def describe_details(decision: Decision, item: AgendaItem, *, with_quorum: bool)
         yield Paragraph(votes, "Voting")
     for condition in decision.conditions.all():
         yield Paragraph(formatting.format_condition(condition), f"Condition {condition.number}")
+
+
+def list_shortfalls(decision: Decision, item: AgendaItem) -> list[str]:
+    """Return the decision's shortfalls and then their reason, as the public may read them."""
+    taken = redacted(decision.get_version_at(item.pk))
+    return shortfalls.describe(taken, is_private=exempt_information.is_private_decision(decision))
+
+
+def summarise_shortfalls(items: Iterable[AgendaItem]) -> Iterator[Paragraph]:
+    """State each shortfall once, with the items that it affects and the reasons given."""
+    cases: dict[str, list[tuple[str, str]]] = defaultdict(list)
+    for item in items:
+        for decision in decision_selectors.list_as_corrected(item.decisions.all()):
+            if sentences := list_shortfalls(decision, item):
+                reason = sentences.pop()
+                cases[" ".join(sentences)].append((item.display_number, reason))
+    for shortfall, reasons in cases.items():
+        yield from _describe_shortfall(shortfall, reasons)
+
+
+def _describe_shortfall(shortfall: str, reasons: list[tuple[str, str]]) -> Iterator[Paragraph]:
+    label = f"{SHORTFALL_LABEL} ({_format_items(number for number, _ in reasons)})"
+    by_reason = defaultdict(list)
+    for number, reason in reasons:
+        by_reason[reason].append(number)
+    if len(by_reason) == 1:
+        yield from paragraphs(" ".join([shortfall, *by_reason]), label=label)
+        return
+    yield Paragraph(shortfall, label)
+    for reason, numbers in by_reason.items():
+        yield from paragraphs(f"{capfirst(_format_items(numbers))} – {reason}")
+
+
+def _format_items(numbers: Iterable[str]) -> str:
+    distinct = list(dict.fromkeys(numbers))
+    return f"item{pluralize(distinct)} {get_text_list([*distinct], 'and')}"

@@ -6,7 +6,7 @@ from typing import Any
 
 from governance.audit import versions
 from governance.core.redaction.permissions import can_open_files
-from governance.decisions.admin.external import actions as external_actions
+from governance.decisions.admin import external as external_actions
 from governance.documents import corrections, text_diff
 from governance.meetings.draft_papers import selectors as draft_papers
 from governance.models import Condition, Decision

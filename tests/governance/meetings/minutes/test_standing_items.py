@@ -10,7 +10,7 @@ from governance.meetings.minutes import minutes_text
 from governance.meetings.minutes.actions.minutes import confirm_minutes, write_minutes
 from governance.meetings.minutes.actions.notes import build_html, correct_notes, write_notes
 from governance.meetings.minutes.exports import minutes as printed
-from governance.meetings.minutes.imports.word_import import read_minutes
+from governance.meetings.minutes.imports import read_minutes
 from governance.models import Access, Attendance, Seat
 from signpost.exports import to_docx
 from signpost.exports.letterhead import Letterhead

@@ -2,7 +2,7 @@
 
 import pytest
 
-from governance.meetings.minutes.imports import word_import
+from governance.meetings.minutes import imports
 from governance.meetings.minutes.minutes_text import CLOSING, OPENING, list_lines
 from governance.models import Access, AgendaItem
 from signpost.errors import error_codes
@@ -27,7 +27,7 @@ LAYOUTS = {
 
 
 def read(*body, sections=None):
-    return word_import.read_minutes(word_file(*body, numbering=definition(level(0, "%1."))), ITEMS, sections or {})
+    return imports.read_minutes(word_file(*body, numbering=definition(level(0, "%1."))), ITEMS, sections or {})
 
 
 @pytest.mark.parametrize("layout", LAYOUTS)
@@ -58,9 +58,9 @@ def test_text_that_is_not_a_note_is_listed_and_hidden_text_is_removed():
         OPENING: ["Also present: the clerk"],
         "note_1": ["Buses were late.", "Route | <7>", "Officers were thanked."],
         CLOSING: ["(The meeting closed at 4.10 p.m.)"],
-        word_import.FRONT_MATTER: ["Present: Ann"],
-        word_import.RESOLUTIONS: ["RESOLVED that:", "(a) fares rise."],
-        word_import.NOT_ON_AGENDA: ["1a. Petitions", "None."],
+        imports.FRONT_MATTER: ["Present: Ann"],
+        imports.RESOLUTIONS: ["RESOLVED that:", "(a) fares rise."],
+        imports.NOT_ON_AGENDA: ["1a. Petitions", "None."],
     }
     assert error_codes(imported.notices[1:]) == ["hidden_text", "table"]
 
@@ -97,7 +97,7 @@ def test_any_other_business_can_be_abbreviated(heading):
     items = [*ITEMS, AgendaItem(pk=5, number=5, title="Any other business")]
     file = word_file(bold("2. A contract"), p("Secret."), p(heading), p("None."))
 
-    assert word_import.read_minutes(file, items, {}).notes == {"note_2": "<p>Secret.</p>", "note_5": "<p>None.</p>"}
+    assert imports.read_minutes(file, items, {}).notes == {"note_2": "<p>Secret.</p>", "note_5": "<p>None.</p>"}
 
 
 @pytest.mark.parametrize("style", [p, bold])

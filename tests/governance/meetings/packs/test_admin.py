@@ -7,7 +7,7 @@ import pytest
 from django.urls import reverse
 
 from governance.meetings.actions import agenda
-from governance.meetings.admin.papers.forms import PublishForm
+from governance.meetings.admin.papers import PublishForm
 from governance.models import PackLayout
 from tests.governance.meetings.packs.support import admin_pack_url, build_word_file, download_pack, read_pages
 from tests.governance.support import officers

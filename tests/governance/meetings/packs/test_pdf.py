@@ -5,8 +5,8 @@ from io import BytesIO
 import pytest
 from pypdf import PdfReader, PdfWriter, Transformation
 
+from governance.meetings.packs.pdf.builder import stamp
 from governance.meetings.packs.pdf.merger import Merger
-from governance.meetings.packs.pdf.stamps import stamp
 from signpost.exports.formats import FORMATS
 from signpost.exports.letterhead import Letterhead
 from signpost.exports.outline import Outline, PinnedText
@@ -50,7 +50,7 @@ def test_each_merged_paper_keeps_its_own_tags_and_links_without_claiming_pdf_ua(
 
 
 def test_wide_table_gets_a_landscape_page():
-    from governance.meetings.packs.pdf.sections import render_outline
+    from governance.meetings.packs.pdf.builder import render_outline
 
     table = PinnedText(f"<table><tr>{'<td>Commissioning</td>' * 9}</tr></table>")
 

@@ -8,8 +8,8 @@ from django.utils import timezone
 from governance.approvals.actions.effects import rounds
 from governance.core.files import actions as file_actions
 from governance.core.ledger import chain
+from governance.meetings import public
 from governance.meetings.actions import agenda, papers, schedule, status
-from governance.meetings.public import views
 from governance.models import Access, AgendaItem, Meeting, Paper, PlannedDecision, Seat
 from governance.states import MeetingState
 from signpost.dates import format_date
@@ -56,7 +56,7 @@ def test_meeting_list_is_paginated_and_filtered_by_year(client, send_board, well
             action="meeting.held",
             by=BY,
         )
-        for month in range(views.PAGE_SIZE + 1)
+        for month in range(public.PAGE_SIZE + 1)
     ]
     of_another = chain.save_with_entry(
         Meeting(body=wellbeing.body, starts_at=first, state=MeetingState.HELD), action="meeting.held", by=BY

@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.exceptions import ActionError
-from governance.meetings.admin.papers.actions import AttachPaperView
+from governance.meetings.admin.papers import AttachPaperView
 from governance.models import KeptFile
 from governance.states import EditionState, Outcome
 from governance.ui.buttons import registry as action_registry

@@ -13,7 +13,7 @@ from governance.meetings.exports.registry import KINDS
 from governance.meetings.minutes import minutes_text
 from governance.meetings.minutes.actions import minutes as minutes_actions
 from governance.meetings.minutes.actions.notes import write_notes
-from governance.meetings.minutes.admin.notes_form import NoteEditor, build_note_field
+from governance.meetings.minutes.admin import NoteEditor, build_note_field
 from governance.models import Access, Minutes, Person, Post
 from signpost.exports import to_docx
 from signpost.exports.letterhead import Letterhead

@@ -4,8 +4,8 @@ import pytest
 from django.urls import reverse
 
 from governance.audit import integrity
-from governance.meetings.actions import apologies
-from governance.meetings.admin.attendance.forms import attendance_forms
+from governance.meetings.actions import attendance
+from governance.meetings.admin.attendance_forms import attendance_forms
 from governance.ui.meeting_steps import Step, get_step_url
 from tests.governance.support import officers
 
@@ -23,7 +23,7 @@ def meeting(initial_data):
 
 
 def test_apologies_can_be_withdrawn_and_prefill_attendance(cast, clerk, meeting, members):
-    apologies.record_apologies(meeting=meeting, members=members[:2], by=cast.clerk)
+    attendance.record_apologies(meeting=meeting, members=members[:2], by=cast.clerk)
     url = reverse("governance_admin:act", args=["meeting", meeting.pk, "apologies"])
 
     page = clerk.post(url, {"members": [members[1].pk]}, follow=True)
@@ -38,7 +38,7 @@ def test_apologies_can_be_withdrawn_and_prefill_attendance(cast, clerk, meeting,
 def test_apologies_that_meet_a_colleagues_are_refused(cast, clerk, meeting, members):
     url = reverse("governance_admin:act", args=["meeting", meeting.pk, "apologies"])
     seen = clerk.get(url).context["form"]["seen"].value()
-    apologies.record_apologies(meeting=meeting, members=[members[1]], by=cast.clerk)
+    attendance.record_apologies(meeting=meeting, members=[members[1]], by=cast.clerk)
 
     refused = clerk.post(url, {"seen": seen, "members": [members[0].pk]})
 

@@ -2,27 +2,38 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from difflib import SequenceMatcher
 
-from bs4 import Tag
+from bs4 import BeautifulSoup, Tag
+from django.utils.html import escape
 
 from governance.meetings.minutes import minutes_text
 from governance.meetings.minutes.exports.minutes import is_generated_line
-from governance.meetings.minutes.imports.word_blocks import BlockReader, join_blocks
-from governance.meetings.minutes.imports.word_headings import (
-    HEADING_TAGS,
-    find_item,
-    get_text,
-    is_heading,
-    read_number,
-    to_key,
-)
 from governance.models import AgendaItem
+from governance.models.hiding.matching import normalize_text
 from governance.rules import exempt_information
 from signpost.inputs.exceptions import UnreadableInputError
+from signpost.word.notices import Notices
 from signpost.word.reader import read_word
 
+HEADING_TAGS = ("h2", "h3", "h4")
+_MAX_LENGTH = 300
+_NUMBER_PREFIX = r"(?:(?i:agenda item|item|minute)\s+|[A-Z]{1,5}[/.]?)"
+_NUMBER_END = r"(?!\.?\d)(?:[.:)]\s*|\s+)"
+# "4.", "Item 4a:", or a minute number such as "HWB/23/26". "4.1" numbers a paragraph, not an item.
+_NUMBER = re.compile(rf"{_NUMBER_PREFIX}?(\d{{1,3}}[a-z]?)(?:/\d+)*{_NUMBER_END}")
+_BRACKETED_END = re.compile(r"\([^()]*\)$")
+_OTHER_BUSINESS = re.compile(r"a ?o ?(u ?)?b|any other (urgent )?business( aou?b)?")
+_SIMILAR = 0.85
+_SIMILAR_WITH_SAME_NUMBER = 0.6
+MESSAGES = {
+    "table": "Tables are shown as one line for each row",
+    "picture": "Pictures were left out",
+}
+_LISTS = ("ul", "ol")
+_LONE_NUMBER = re.compile(r"(?:item )?[a-z/]{0,6}\d[\d./]*[a-z]?\.?", re.IGNORECASE)
 # The reasons for leaving text out.
 FRONT_MATTER = "Before the first item"
 NOT_ON_AGENDA = "Under a heading that is not on the agenda"
@@ -207,3 +218,151 @@ class _Sorter:
                 self.place = minutes_text.OPENING
             elif _MEMBERS_PRESENT.match(key) or is_heading(block):
                 self.place = FRONT_MATTER
+
+
+class BlockReader:
+    """Each list item becomes a list of its own, because Word often numbers item headings as a list."""
+
+    def __init__(self, is_item_heading: Callable[[Tag], bool] = lambda block: False) -> None:
+        self.is_item_heading = is_item_heading
+        self.notices = Notices(MESSAGES)
+
+    def read(self, html: str) -> list[Tag]:
+        soup = BeautifulSoup(html, "html.parser")
+        for picture in soup.find_all("img"):
+            self.notices.add("picture")
+            picture.decompose()
+        return [block for block in self._read_children(soup) if get_text(block)]
+
+    def _read_children(self, parent: Tag) -> Iterator[Tag]:
+        for tag in parent.find_all(recursive=False):
+            if tag.name == "table":
+                yield from self._read_table(tag)
+            elif tag.name in _LISTS:
+                yield from self._read_list(tag)
+            elif tag.name in ("div", "blockquote", "figure"):
+                yield from self._read_children(tag)
+            elif tag.name in HEADING_TAGS:
+                yield tag
+            else:
+                yield from self._read_paragraph(tag.decode_contents())
+
+    def _read_paragraph(self, html: str) -> list[Tag]:
+        """Split off an item's heading that shares a paragraph with its text."""
+        for separator in ("<br/>", "</b>"):
+            first, found, rest = html.partition(separator)
+            is_mid_sentence = rest.lstrip(" ,")[:1].islower()
+            if found and not is_mid_sentence and self.is_item_heading(_parse(f"<p>{first}</p>")):
+                return [_parse(f"<p>{first}</p>"), _parse(f"<p>{rest.lstrip(': ')}</p>")]
+        return [_parse(f"<p>{html}</p>")]
+
+    def _read_list(self, tag: Tag) -> Iterator[Tag]:
+        for number, entry in enumerate(tag.find_all("li", recursive=False), start=1):
+            block = _parse(f'<{tag.name} start="{number}">{entry}</{tag.name}>')
+            nested = [sublist.extract() for sublist in entry.find_all(_LISTS, recursive=False)]
+            alone = _parse(f'<{tag.name} start="{number}">{entry}</{tag.name}>')
+            if nested and self.is_item_heading(alone):
+                yield alone
+                for sublist in nested:
+                    yield from self._read_list(sublist)
+            else:
+                yield block
+
+    def _read_table(self, table: Tag) -> Iterator[Tag]:
+        """Many councils lay out their minutes as a table, with a number, the text and an owner in each row."""
+        for caption in table.find_all("caption", recursive=False):
+            yield _parse(f"<p>{caption.decode_contents()}</p>")
+        rows = [row for row in table.find_all("tr") if row.find_parent("table") is table]
+        cells = [row.find_all(recursive=False) for row in rows]
+        lines = [" | ".join(map(get_text, row)) for row in cells]
+        blocks = [block for row in cells for block in self._read_row(row)]
+        if any(map(self.is_item_heading, blocks)):
+            yield from blocks
+        else:
+            self.notices.add("table")
+            yield from (_parse(f"<p>{escape(line)}</p>") for line in lines if line.strip(" |"))
+
+    def _read_row(self, cells: Iterable[Tag]) -> list[Tag]:
+        blocks = [block for cell in cells for block in self._read_children(cell)]
+        if len(blocks) > 1 and blocks[1].name == "p" and _LONE_NUMBER.fullmatch(get_text(blocks[0])):
+            number = get_text(blocks.pop(0))
+            blocks[0].insert(0, f"{number} ")
+        return blocks
+
+
+def join_blocks(blocks: Iterable[Tag]) -> str:
+    """Return the blocks as a note, in which any heading is a subheading."""
+    html = ""
+    for block in blocks:
+        name = "h3" if block.name in HEADING_TAGS else block.name
+        html += f"<{name}>{block.decode_contents()}</{name}>"
+    return minutes_text.clean_html(html.replace("</ul><ul>", "").replace("</ol><ol>", ""))
+
+
+def _parse(html: str) -> Tag:
+    return BeautifulSoup(html, "html.parser").find_all(recursive=False)[0]
+
+
+def get_text(block: Tag) -> str:
+    return " ".join(minutes_text.list_lines(str(block)))
+
+
+def to_key(text: str) -> str:
+    """Reduce text to its words, for comparison."""
+    return " ".join(re.findall(r"\w+", normalize_text(text).replace("&", " and ")))
+
+
+def is_heading(block: Tag) -> bool:
+    """Return whether it has a heading style, or is short and all in bold or capitals."""
+    if block.name in HEADING_TAGS:
+        return True
+    title = _remove_number(get_text(block))
+    bold = "".join(bold.get_text() for bold in block.find_all("b"))
+    is_bold = bool(bold) and to_key(title) in to_key(bold)
+    return len(title) <= _MAX_LENGTH and (is_bold or title.isupper())
+
+
+def read_number(block: Tag) -> str:
+    if block.name == "ol":
+        return str(block["start"])
+    match = _NUMBER.match(get_text(block))
+    return match[1] if match else ""
+
+
+def find_item(block: Tag, items: Sequence[AgendaItem], *, seen: Collection[AgendaItem]) -> AgendaItem | None:
+    """Return the item that the block is the heading of. Minute numbers often differ from the agenda's."""
+    text = get_text(block)
+    if block.name == "ul" or len(text) > _MAX_LENGTH:
+        return None
+    title = _remove_number(text)
+    keys = {to_key(wording) for wording in (text, title, _BRACKETED_END.sub("", title))} - {""}
+    number = read_number(block)
+    stands_out = is_heading(block)
+    ranks = {}
+    for item in items:
+        titles = {to_key(item.display_title), to_key(exempt_information.title(item))}
+        has_number = number == item.display_number
+        if keys & titles or (_is_other_business(keys) and _is_other_business(titles)):
+            similarity = 1.0
+        elif stands_out and (item not in seen or has_number or exempt_information.is_private(item)):
+            similarity = max(_compare(to_key(title), known_title) for known_title in titles)
+        else:
+            continue
+        if similarity >= (_SIMILAR_WITH_SAME_NUMBER if has_number else _SIMILAR):
+            ranks[item] = (similarity, has_number, item not in seen)
+    return max(ranks, key=ranks.__getitem__, default=None)
+
+
+def _is_other_business(keys: Collection[str]) -> bool:
+    return any(_OTHER_BUSINESS.fullmatch(key) for key in keys)
+
+
+def _compare(heading: str, title: str) -> float:
+    ratio = SequenceMatcher(None, heading, title).ratio()
+    is_shortened = f" {heading} " in f" {title} " or f" {title} " in f" {heading} "
+    return max(ratio, _SIMILAR_WITH_SAME_NUMBER) if is_shortened else ratio
+
+
+def _remove_number(text: str) -> str:
+    match = _NUMBER.match(text)
+    return text[match.end() :] if match else text

@@ -5,7 +5,7 @@ from bs4 import BeautifulSoup
 from django.urls import reverse
 
 from governance.meetings.actions import attendance as attendance_actions
-from governance.meetings.admin.attendance.forms import attendance_forms
+from governance.meetings.admin.attendance_forms import attendance_forms
 from governance.models import Attendance, Decision, Interest
 from governance.ui.record_urls import get_item_url
 from tests.governance.support import officers

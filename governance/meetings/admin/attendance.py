@@ -12,13 +12,15 @@ from governance.audit import timeline
 from governance.decisions.actions.recount import recount_decisions
 from governance.exceptions import ActionError
 from governance.meetings.actions import attendance
-from governance.meetings.admin.attendance.forms import AttendanceForm, attendance_forms
+from governance.meetings.admin.attendance_forms import ApologiesForm, AttendanceForm, attendance_forms
 from governance.meetings.admin.context import get_meeting, render_meeting
 from governance.models import Attendance, Meeting, Person
 from governance.rules import attendance as attendance_rules
 from governance.rules import quorum
 from governance.rules.dates import format_moment
 from governance.ui.base import action_view, read_only_view
+from governance.ui.base_forms import ReasonForm
+from governance.ui.buttons.base import Actions, RecordActionView
 from governance.ui.meeting_steps import Step, get_step_url
 from signpost.errors import ErrorDetail
 from signpost.forms.concurrent_edits import CONFLICT_CODE
@@ -103,3 +105,28 @@ def update_decisions(request: HttpRequest, meeting: Meeting, by: Person) -> None
     for item, reasons in result.to_correct.items():
         problem = f"The decision on item {item.display_number} cannot be confirmed until it is corrected."
         messages.warning(request, " ".join([problem, *reasons]))
+
+
+class VoidInterestView(RecordActionView):
+    page_title = "Void declaration"
+    form_class = ReasonForm
+    action = staticmethod(attendance.withdraw_interest)
+    validator = staticmethod(attendance.validate_interest_withdrawal)
+    success_message = "Declaration voided: {object}."
+
+    def run(self, **values: Any) -> Any:
+        voided = super().run(**values)
+        recount_decisions(meeting=voided.agenda_item.meeting, by=self.by)
+        return voided
+
+
+class RecordApologiesView(RecordActionView):
+    page_title = "Record apologies"
+    button = "Save apologies"
+    form_class = ApologiesForm
+    action = staticmethod(attendance.record_apologies)
+    validator = staticmethod(attendance.validate_apologies)
+    success_message = "Apologies saved."
+
+
+ACTIONS: Actions = {"interest": {"void": VoidInterestView}, "meeting": {"apologies": RecordApologiesView}}

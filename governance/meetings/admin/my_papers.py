@@ -20,7 +20,7 @@ from wagtail.admin.auth import any_permission_required
 
 from governance.core import permissions
 from governance.meetings.actions import action_items
-from governance.meetings.admin.action_items.forms import ProgressForm
+from governance.meetings.admin.action_items import ProgressForm
 from governance.meetings.volumes import Volume, list_supplements
 from governance.models import CLOSED, Body, Meeting, MeetingAction, Membership, Paper, Person
 from governance.scrutiny import selectors as scrutiny_selectors

@@ -1,9 +1,12 @@
-"""Forms for the action log."""
+"""Admin actions for the action log."""
 
 from typing import Any
 
 from django import forms
+from django.db.models import F, QuerySet
+from django.http import HttpRequest
 
+from governance.meetings.actions import action_items
 from governance.meetings.actions.action_items import CLOSED_STATES
 from governance.meetings.admin.forms import LaterMeetingForm
 from governance.models import Body, MeetingAction, Person
@@ -11,8 +14,11 @@ from governance.models.hiding.reader import stored_value
 from governance.scrutiny.actions import corrections, recommendations
 from governance.scrutiny.admin.forms import RECEIVED_ON_HELP_TEXT, ResponseFieldsMixin
 from governance.ui.base_forms import ActionModelForm, BaseActionForm, BaseCorrectionForm
+from governance.ui.buttons.base import Actions, RecordActionView
 from governance.ui.fields import DayInput, selectable_people, set_queryset, textarea
+from governance.ui.registers import RegisterViewSet, get_body_buttons
 from governance.ui.repeats import RepeatCheckForm, find_similar
+from signpost.screens.action_view import Crumb
 
 
 class ActionForm(RepeatCheckForm, ActionModelForm):
@@ -83,3 +89,98 @@ class HandOverForm(BaseActionForm):
     def configure(self, about: Body) -> None:
         still_open = MeetingAction.objects.filter(body=about, state=MeetingAction.State.OPEN)
         set_queryset(self, "owner", Person.objects.filter(pk__in=still_open.values("owner")))
+
+
+class ReportProgressView(RecordActionView):
+    page_title = "Update progress"
+    form_class = ProgressForm
+    action = staticmethod(action_items.report_progress)
+    validator = staticmethod(action_items.validate_progress)
+    subject = "action"
+    success_message = "Progress updated: {object}."
+
+
+class CloseActionView(RecordActionView):
+    page_title = "Close action"
+    form_class = CloseActionForm
+    action = staticmethod(action_items.close_action)
+    validator = staticmethod(action_items.validate_close)
+    subject = "action"
+    success_message = "Closed: {object}."
+
+
+class CorrectActionView(RecordActionView):
+    page_title = "Correct"
+    form_class = CorrectActionForm
+    action = staticmethod(corrections.correct_action)
+    validator = staticmethod(corrections.validate_action_correction)
+    subject = "action"
+    success_message = "Correction saved."
+    stores_uploads = False
+
+
+class AssignItemActionView(RecordActionView):
+    page_title = "Add action"
+    form_class = ActionForm
+    action = staticmethod(action_items.assign_action)
+    subject = "agenda_item"
+    success_message = "Action added: {object}."
+
+    def get_blocking_errors(self) -> list[str]:
+        return action_items.validate_action(body=self.object.meeting.body, agenda_item=self.object, by=self.by)
+
+
+class AssignActionView(RecordActionView):
+    page_title = "Add action"
+    form_class = ActionForm
+    action = staticmethod(action_items.assign_action)
+    validator = staticmethod(action_items.validate_action)
+    success_message = "Action added for the {object}."
+
+
+class ReassignActionsView(RecordActionView):
+    page_title = "Reassign actions"
+    form_class = HandOverForm
+    action = staticmethod(action_items.reassign_actions)
+    validator = staticmethod(action_items.validate_reassignment)
+    success_message = "Actions reassigned for the {object}."
+
+
+ACTIONS: Actions = {
+    "action": {"progress": ReportProgressView, "close": CloseActionView, "correct": CorrectActionView},
+    "item": {"action": AssignItemActionView},
+    "body": {"assign": AssignActionView, "reassign": ReassignActionsView},
+}
+
+
+class ActionRegisterViewSet(RegisterViewSet):
+    model = MeetingAction
+    name = "actions_register"
+    url_prefix = "governance/registers/actions"
+    menu_label = "Action log"
+    section = "After a decision"
+    intro = "Actions and recommendations arising from meetings."
+    export_headings = {
+        "text": "Action",
+        "body.name": "Committee or board",
+        "owner_title": "Owner’s job title",
+        "owner": "Owner",
+        "due_on": "Due",
+        "state": "Status",
+        "progress": "Progress",
+        "chased_on": "Last reminder",
+        "asked_of": "Recommended to",
+        "received_on": "Received on",
+        "answered_on": "Response date",
+        "answer": "Response",
+        "outcome": "Outcome",
+    }
+    list_filter = ["body", "state", "owner"]
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[MeetingAction]:
+        return MeetingAction.objects.select_related("body", "owner", "asked_of").order_by(
+            "-state", F("due_on").asc(nulls_last=True), "pk"
+        )
+
+    def get_list_buttons(self, by: Person) -> list[Crumb]:
+        return get_body_buttons("assign", by)

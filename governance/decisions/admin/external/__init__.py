@@ -1,1 +1,0 @@
-"""Screens for a body that another team runs."""

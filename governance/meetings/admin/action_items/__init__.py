@@ -1,1 +1,0 @@
-"""Admin screens for the action log."""

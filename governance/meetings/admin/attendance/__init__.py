@@ -1,1 +1,0 @@
-"""Admin screens for attendance and declared interests."""

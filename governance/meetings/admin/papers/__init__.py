@@ -1,1 +1,0 @@
-"""Admin screens for a meeting’s papers."""

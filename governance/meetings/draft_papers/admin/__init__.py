@@ -1,1 +1,0 @@
-"""Admin screens for a draft’s background, contact and appendices."""

@@ -1,1 +1,0 @@
-"""Read minutes that were written in Word."""
