@@ -2,24 +2,22 @@
 
 from django.urls import path
 
-from governance.decisions.admin import actions, home_tasks, views
-from governance.decisions.admin import external as external_actions
+from governance.decisions.admin import actions, external, home_tasks, views
 from governance.decisions.admin.import_view import DecisionsImportView
-from governance.decisions.admin.views import DecisionViewSet, OverrideRegisterViewSet
 from governance.decisions.public import confirmations
 from governance.decisions.public import views as public_views
 from governance.ui import site
 from governance.ui.home_tasks import OfficerTasks
 from signpost import features
 
-features.add_viewsets(DecisionViewSet())
-site.add_register(OverrideRegisterViewSet())
+features.add_viewsets(views.DecisionViewSet())
+site.add_register(views.OverrideRegisterViewSet())
 site.governance_menu.add("Decisions", "decisions_admin:index", icon="clipboard-list", order=30)
 site.information_governance_menu.add(
     "Separation of duties exceptions", "overrides_register:index", icon="warning", order=70
 )
 site.add_buttons(actions.ACTIONS, order=10)
-site.add_buttons(external_actions.ACTIONS, order=160)
+site.add_buttons(external.ACTIONS, order=160)
 features.add_tasks(OfficerTasks(home_tasks.get_tasks))
 
 site.admin_urls.add(

@@ -23,7 +23,7 @@ from signpost.dates import format_date_time
 from signpost.mail import send_notification
 
 # Meetings have no recorded end time.
-ASSUMED_LENGTH = timedelta(hours=2)
+_ASSUMED_MEETING_LENGTH = timedelta(hours=2)
 
 
 def notify_papers_published(meeting: Meeting) -> None:
@@ -95,7 +95,7 @@ def _notify_members(meeting: Meeting, heading: str, paragraphs: list[str], *, wi
         attachments = []
         alternatives = []
         if with_calendar:
-            name, content, media_type = build_attachment(meeting, url=url, recipient=address)
+            name, content, media_type = _build_calendar_entry(meeting, url=url, recipient=address)
             # Outlook applies an entry that is an alternative to the text. Other programs need a file to open.
             alternatives.append((content, media_type))
             attachments.append((name, content.encode(), CALENDAR_FILE_TYPE))
@@ -130,8 +130,8 @@ def _format_details(meeting: Meeting) -> str:
     return "\n".join(lines)
 
 
-def build_attachment(meeting: Meeting, *, url: str, recipient: str) -> tuple[str, str, str]:
-    """Return the file name, content and media type of an entry that replaces any earlier one for the meeting."""
+def _build_calendar_entry(meeting: Meeting, *, url: str, recipient: str) -> tuple[str, str, str]:
+    """Return the file name, content and media type of an entry (RFC 5546) that replaces any earlier one."""
     from icalendar import Calendar, Event  # noqa: PLC0415 (slow to import)
 
     is_off = meeting.state in CALLED_OFF
@@ -141,7 +141,7 @@ def build_attachment(meeting: Meeting, *, url: str, recipient: str) -> tuple[str
     event.add("sequence", meeting.history.count())
     event.add("dtstamp", timezone.now())
     event.add("dtstart", starts_at)
-    event.add("dtend", starts_at + ASSUMED_LENGTH)
+    event.add("dtend", starts_at + _ASSUMED_MEETING_LENGTH)
     event.add("status", "CANCELLED" if is_off else "CONFIRMED")
     # Some calendars ignore the status, so the title gives it too.
     event.add("summary", f"{meeting.get_state_display()}: {meeting.body_name}" if is_off else meeting.body_name)

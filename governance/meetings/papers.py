@@ -100,7 +100,7 @@ def is_late(meeting: Meeting) -> bool:
 
 
 def get_agenda_late_reason(meeting: Meeting) -> str:
-    """Return why the agenda and its pack were late. Before release 8, the column held supplements' reasons too."""
+    """Return why the agenda and its pack were late. If they were in time, any stored reason is a supplement's."""
     if meeting.short_notice_reason and notice(meeting).is_late:
         return meeting.short_notice_reason
     return ""
@@ -332,7 +332,10 @@ def validate_integrity(paper: Paper) -> list[str]:
 
 
 def describe_copies(paper: Paper, *, with_titles: bool) -> list[str]:
-    """Name each other copy. Titles are limited to those that the current officer may read."""
+    """Name each other copy of the paper's files, which a takedown also reaches, because files are withheld by content.
+
+    Titles are limited to those that the current officer may read.
+    """
     hashes = _get_hashes(paper)
     is_copy = Q(file__sha256__in=hashes) | Q(pin__files__sha256__in=hashes)
     if paper.pin_id:

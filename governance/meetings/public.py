@@ -1,4 +1,4 @@
-"""Public pages for meetings and their papers."""
+"""The public pages and downloads of meetings and their papers. Private items show only their public details."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -34,82 +34,6 @@ from signpost.exports.formats import FORMATS
 from signpost.exports.responses import file_response
 
 PAGE_SIZE = 30
-
-
-@require_safe
-def meetings(request: HttpRequest) -> HttpResponse:
-    return render(request, "governance/meetings/index.html", _get_list_context(request.GET))
-
-
-@require_safe
-def meeting(request: HttpRequest, pk: int) -> HttpResponse:
-    """Show a meeting. A discarded duplicate, whose `continued_as` has its business, redirects there."""
-    match = Meeting.objects.select_related("body", "continued_as__body").filter(pk=pk).first()
-    if match is None:
-        merged = get_object_or_404(Meeting._base_manager, pk=pk, continued_as__isnull=False)
-        return redirect("governance:meeting", pk=merged.continued_as_id, permanent=True)
-    context = {"page": build_page(match), "corrected_on": corrections.get_corrected_on(match)}
-    return render(request, "governance/meetings/meeting.html", context)
-
-
-@require_safe
-def paper(request: HttpRequest, pk: int, number: int) -> HttpResponse:
-    """Show a published paper with its implications and outcome."""
-    public_paper = _get_paper_or_404(pk, number)
-    statements = implications.before_meeting(public_paper.meeting, public_paper.pin.edition) if public_paper.pin else []
-    submission = public_paper.agenda_item.submission if public_paper.pin and public_paper.agenda_item else None
-    recorded = Decision.records.open().exclude_replaced().filter(agenda_item=public_paper.agenda_item_id)
-    decisions = decision_selectors.list_as_corrected(recorded.select_related("body", "confirmation"))
-    # Prefer a confirmed decision to an unconfirmed one.
-    decision = min(decisions, key=lambda decision: not decision.is_settled, default=None)
-    context = {
-        "paper": public_paper,
-        "file": papers.public_file(public_paper),
-        "implications": statements,
-        "engagement_gap": coproduction_selectors.get_gap(submission) if submission else None,
-        "has_coproduction": public_paper.pin and coproduction_selectors.has_public_record(public_paper.pin.edition),
-        "difference": papers.difference(public_paper),
-        "since_stage_before": papers.compare_with_stage_before(submission, public_paper) if submission else None,
-        "standing": papers.status_label(public_paper) if decision is None else "",
-        "decision": decision,
-    }
-    return render(request, "governance/meetings/paper.html", context)
-
-
-@require_safe
-def paper_file(request: HttpRequest, pk: int, number: int, name: str) -> FileResponse:
-    """Serve a paper's file unchanged."""
-    file = _get_paper_or_404(pk, number).file
-    if file is None or file.name != name:
-        raise Http404
-    return serve_file(file)
-
-
-def _get_paper_or_404(meeting: int, number: int) -> Paper:
-    queryset = Paper.objects.public().select_related(
-        "agenda_item", "meeting__body", "pin__edition__document", "file", "replaces"
-    )
-    return get_object_or_404(queryset, meeting=meeting, number=number)
-
-
-def _get_list_context(params: Mapping[str, str]) -> dict[str, Any]:
-    """Return the requested page. An unknown board or year matches nothing, and an out-of-range page is clamped."""
-    chosen = {name: params.get(name, "") for name in ("body", "year")}
-    meetings = Meeting.objects.select_related("body").order_by("-starts_at", "-pk")
-    bodies = Body.objects.filter(pk__in=Meeting.objects.values("body")).order_by("name")
-    years = [str(first.year) for first in meetings.datetimes("starts_at", "year", "DESC")]
-    if slug := chosen["body"]:
-        meetings = meetings.filter(body__in=[body for body in bodies if body.slug == slug])
-    if year := chosen["year"]:
-        meetings = meetings.filter(starts_at__year=int(year)) if year in years else meetings.none()
-    filters = {name: value for name, value in chosen.items() if value}
-    return {
-        "page": Paginator(meetings, PAGE_SIZE).get_page(params.get("page", 1)),
-        "page_url": lambda number: "?" + urlencode(filters | {"page": number}),
-        "chosen": chosen,
-        "bodies": [Choice(body.slug, body.name) for body in bodies],
-        "years": [Choice(year, year) for year in years],
-    }
 
 
 @dataclass(frozen=True, slots=True)
@@ -163,6 +87,107 @@ class MeetingPage:
     @property
     def official_record_url(self) -> str:
         return self.meeting.official_record_url or self.meeting.body.official_record_url
+
+
+@require_safe
+def meetings(request: HttpRequest) -> HttpResponse:
+    return render(request, "governance/meetings/index.html", _get_list_context(request.GET))
+
+
+@require_safe
+def meeting(request: HttpRequest, pk: int) -> HttpResponse:
+    """Show a meeting. A discarded duplicate, whose `continued_as` has its business, redirects there."""
+    match = Meeting.objects.select_related("body", "continued_as__body").filter(pk=pk).first()
+    if match is None:
+        merged = get_object_or_404(Meeting._base_manager, pk=pk, continued_as__isnull=False)
+        return redirect("governance:meeting", pk=merged.continued_as_id, permanent=True)
+    context = {"page": build_page(match), "corrected_on": corrections.get_corrected_on(match)}
+    return render(request, "governance/meetings/meeting.html", context)
+
+
+@require_safe
+def paper(request: HttpRequest, pk: int, number: int) -> HttpResponse:
+    """Show a published paper with its implications and outcome."""
+    public_paper = _get_paper_or_404(pk, number)
+    statements = implications.before_meeting(public_paper.meeting, public_paper.pin.edition) if public_paper.pin else []
+    submission = public_paper.agenda_item.submission if public_paper.pin and public_paper.agenda_item else None
+    recorded = Decision.records.open().exclude_replaced().filter(agenda_item=public_paper.agenda_item_id)
+    decisions = decision_selectors.list_as_corrected(recorded.select_related("body", "confirmation"))
+    # Prefer a confirmed decision to an unconfirmed one.
+    decision = min(decisions, key=lambda decision: not decision.is_settled, default=None)
+    context = {
+        "paper": public_paper,
+        "file": papers.public_file(public_paper),
+        "implications": statements,
+        "engagement_gap": coproduction_selectors.get_gap(submission) if submission else None,
+        "has_coproduction": public_paper.pin and coproduction_selectors.has_public_record(public_paper.pin.edition),
+        "difference": papers.difference(public_paper),
+        "since_stage_before": papers.compare_with_stage_before(submission, public_paper) if submission else None,
+        "standing": papers.status_label(public_paper) if decision is None else "",
+        "decision": decision,
+    }
+    return render(request, "governance/meetings/paper.html", context)
+
+
+@require_safe
+def paper_file(request: HttpRequest, pk: int, number: int, name: str) -> FileResponse:
+    """Serve a paper's file unchanged."""
+    file = _get_paper_or_404(pk, number).file
+    if file is None or file.name != name:
+        raise Http404
+    return serve_file(file)
+
+
+@require_safe
+def printed(request: HttpRequest, pk: int, kind: str) -> HttpResponse:
+    meeting = _get_printable_or_404(pk, kind)
+    context = {"meeting": meeting, "kind": kind, "outline": export_registry.KINDS[kind].outline(meeting)}
+    supplements = list_supplements(meeting) if kind == MAIN else []
+    return render(request, "governance/meetings/printed.html", context | {"forms": FORMATS, "supplements": supplements})
+
+
+@require_safe
+def printed_file(request: HttpRequest, pk: int, kind: str, form: str) -> HttpResponse:
+    return as_file(request, _get_printable_or_404(pk, kind), kind, form)
+
+
+def as_file(request: HttpRequest, meeting: Meeting, kind: str, form: str) -> HttpResponse:
+    """Return the document as a download. Raise Http404 if this server cannot produce the format."""
+    return file_response(request, export_registry.KINDS[kind].outline(meeting), form)
+
+
+def _get_printable_or_404(pk: int, kind: str) -> Meeting:
+    meeting = get_object_or_404(Meeting.objects.select_related("body"), pk=pk)
+    if kind not in export_registry.KINDS or not export_registry.KINDS[kind].is_public(meeting):
+        raise Http404
+    return meeting
+
+
+def _get_paper_or_404(meeting: int, number: int) -> Paper:
+    queryset = Paper.objects.public().select_related(
+        "agenda_item", "meeting__body", "pin__edition__document", "file", "replaces"
+    )
+    return get_object_or_404(queryset, meeting=meeting, number=number)
+
+
+def _get_list_context(params: Mapping[str, str]) -> dict[str, Any]:
+    """Return the requested page. An unknown board or year matches nothing, and an out-of-range page is clamped."""
+    chosen = {name: params.get(name, "") for name in ("body", "year")}
+    meetings = Meeting.objects.select_related("body").order_by("-starts_at", "-pk")
+    bodies = Body.objects.filter(pk__in=Meeting.objects.values("body")).order_by("name")
+    years = [str(first.year) for first in meetings.datetimes("starts_at", "year", "DESC")]
+    if slug := chosen["body"]:
+        meetings = meetings.filter(body__in=[body for body in bodies if body.slug == slug])
+    if year := chosen["year"]:
+        meetings = meetings.filter(starts_at__year=int(year)) if year in years else meetings.none()
+    filters = {name: value for name, value in chosen.items() if value}
+    return {
+        "page": Paginator(meetings, PAGE_SIZE).get_page(params.get("page", 1)),
+        "page_url": lambda number: "?" + urlencode(filters | {"page": number}),
+        "chosen": chosen,
+        "bodies": [Choice(body.slug, body.name) for body in bodies],
+        "years": [Choice(year, year) for year in years],
+    }
 
 
 def build_page(meeting: Meeting) -> MeetingPage:
@@ -241,28 +266,3 @@ def _describe_attendance(attendance: Attendance) -> str:
         return attendance.get_state_display()
     place = f", substituting for {attendance.in_place_of.public_name}" if attendance.in_place_of else ""
     return f"{attendance.get_mode_display()}{place}"
-
-
-@require_safe
-def page(request: HttpRequest, pk: int, kind: str) -> HttpResponse:
-    meeting = _get_meeting_or_404(pk, kind)
-    context = {"meeting": meeting, "kind": kind, "outline": export_registry.KINDS[kind].outline(meeting)}
-    supplements = list_supplements(meeting) if kind == MAIN else []
-    return render(request, "governance/meetings/printed.html", context | {"forms": FORMATS, "supplements": supplements})
-
-
-@require_safe
-def file(request: HttpRequest, pk: int, kind: str, form: str) -> HttpResponse:
-    return as_file(request, _get_meeting_or_404(pk, kind), kind, form)
-
-
-def as_file(request: HttpRequest, meeting: Meeting, kind: str, form: str) -> HttpResponse:
-    """Return the document as a download. Raise Http404 if this server cannot produce the format."""
-    return file_response(request, export_registry.KINDS[kind].outline(meeting), form)
-
-
-def _get_meeting_or_404(pk: int, kind: str) -> Meeting:
-    meeting = get_object_or_404(Meeting.objects.select_related("body"), pk=pk)
-    if kind not in export_registry.KINDS or not export_registry.KINDS[kind].is_public(meeting):
-        raise Http404
-    return meeting

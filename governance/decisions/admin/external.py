@@ -1,4 +1,4 @@
-"""Admin actions for a body that keeps its own record."""
+"""The screens that send a draft to a body that keeps its own record, and record what it decided."""
 
 from functools import cached_property
 from typing import Any

@@ -1,4 +1,4 @@
-"""A decision's page, and the page on which the chair confirms a meeting's decisions or queries them."""
+"""The lists of decisions and of exceptions to the separation of duties, a decision's page, and the chair's sign-off."""
 
 from datetime import date
 from http import HTTPStatus

@@ -1,7 +1,4 @@
-"""Record attendance, item times and declarations of interest, which determine each item's quorum.
-
-Only the clerk can do this, after the meeting starts. The data is locked once something based on it is confirmed.
-"""
+"""Record apologies, attendance, item times and declarations of interest, which determine each item's quorum."""
 
 from collections.abc import Callable, Collection, Iterable, Sequence
 from datetime import time, timedelta

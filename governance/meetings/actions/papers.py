@@ -322,7 +322,7 @@ def _list_items_to_publish(meeting: Meeting) -> list[AgendaItem]:
 
 def _number_in_agenda_order(meeting: Meeting, by: Person) -> None:
     """Numbers are unique, so one paper is parked at 0 while the others change places."""
-    moves = plan_moves(meeting)
+    moves = _plan_moves(meeting)
     while moves:
         vacant = _move(next(iter(moves.values())), 0, by)
         while vacant:
@@ -335,6 +335,32 @@ def _move(paper: Paper, number: int, by: Person) -> int:
     paper.number = number
     chain.save_with_entry(paper, action="paper.renumbered", by=by)
     return vacated
+
+
+def _plan_moves(meeting: Meeting) -> dict[int, Paper]:
+    """Map new numbers to the papers that need them. Removed and replaced papers go last, to leave no gaps."""
+    current = set(papers.current_papers(meeting))
+    movable = _list_movable(meeting)
+    numbers = sorted(paper.number for paper in movable)
+    movable.sort(key=lambda paper: (paper not in current, paper.agenda_item.number, _get_original(paper).pk))
+    return {number: paper for number, paper in zip(numbers, movable, strict=True) if paper.number != number}
+
+
+def _list_movable(meeting: Meeting) -> list[Paper]:
+    """A number that the public has seen never changes."""
+    unpublished = meeting.papers.filter(published_at=None).select_related("agenda_item")
+    if meeting.papers_published_at is None:
+        return list(unpublished)
+    # The agenda gives the number of a paper that is to follow, and a decision gives that of a late paper.
+    announced = Paper.history.filter(meeting=meeting, pin=None, file=None).values("id")
+    decided = meeting.items.filter(decisions__isnull=False)
+    return list(unpublished.exclude(Q(pk__in=announced) | Q(agenda_item__in=decided)))
+
+
+def _get_original(paper: Paper) -> Paper:
+    while paper.replaces:
+        paper = paper.replaces
+    return paper
 
 
 def validate_publication(*, meeting: Meeting, by: Person, short_notice_reason: str | None = None) -> list[str]:
@@ -438,28 +464,3 @@ def _get_default_title(pin: Pin | None, file: KeptFile | None) -> str:
     if pin:
         return pin.title
     return file.name if file else ""
-
-
-def plan_moves(meeting: Meeting) -> dict[int, Paper]:
-    """Map new numbers to the papers that need them. Removed and replaced papers go last, to leave no gaps."""
-    current = set(papers.current_papers(meeting))
-    movable = _list_movable(meeting)
-    numbers = sorted(paper.number for paper in movable)
-    movable.sort(key=lambda paper: (paper not in current, paper.agenda_item.number, _get_original(paper).pk))
-    return {number: paper for number, paper in zip(numbers, movable, strict=True) if paper.number != number}
-
-
-def _list_movable(meeting: Meeting) -> list[Paper]:
-    unpublished = meeting.papers.filter(published_at=None).select_related("agenda_item")
-    if meeting.papers_published_at is None:
-        return list(unpublished)
-    # The agenda gives the number of a paper that is to follow, and a decision gives that of a late paper.
-    announced = Paper.history.filter(meeting=meeting, pin=None, file=None).values("id")
-    decided = meeting.items.filter(decisions__isnull=False)
-    return list(unpublished.exclude(Q(pk__in=announced) | Q(agenda_item__in=decided)))
-
-
-def _get_original(paper: Paper) -> Paper:
-    while paper.replaces:
-        paper = paper.replaces
-    return paper

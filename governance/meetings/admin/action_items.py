@@ -1,4 +1,4 @@
-"""Admin actions for the action log."""
+"""The screens of the action log."""
 
 from typing import Any
 
@@ -146,13 +146,6 @@ class ReassignActionsView(RecordActionView):
     success_message = "Actions reassigned for the {object}."
 
 
-ACTIONS: Actions = {
-    "action": {"progress": ReportProgressView, "close": CloseActionView, "correct": CorrectActionView},
-    "item": {"action": AssignItemActionView},
-    "body": {"assign": AssignActionView, "reassign": ReassignActionsView},
-}
-
-
 class ActionRegisterViewSet(RegisterViewSet):
     model = MeetingAction
     name = "actions_register"
@@ -184,3 +177,10 @@ class ActionRegisterViewSet(RegisterViewSet):
 
     def get_list_buttons(self, by: Person) -> list[Crumb]:
         return get_body_buttons("assign", by)
+
+
+ACTIONS: Actions = {
+    "action": {"progress": ReportProgressView, "close": CloseActionView, "correct": CorrectActionView},
+    "item": {"action": AssignItemActionView},
+    "body": {"assign": AssignActionView, "reassign": ReassignActionsView},
+}

@@ -1,4 +1,4 @@
-"""Views for attendance and declared interests."""
+"""The screens for attendance, apologies and declared interests."""
 
 from typing import Any
 

@@ -55,7 +55,7 @@ from governance.ui.meeting_steps import Step
 from governance.ui.record_urls import get_record_url
 from signpost.exports.outline import Outline, Part
 
-ITEM_ACTIONS = ("outcome", "recommend", "make-exempt", "make-public")
+_EXTERNAL_ITEM_ACTIONS = ("outcome", "recommend", "make-exempt", "make-public")
 _ACTION_ITEM_ACTIONS = ("progress", "answer", "close", "correct")
 _DOCUMENTS = {
     Step.AGENDA: ("agenda", "pack"),
@@ -78,7 +78,7 @@ def render_meeting(
     by = get_current_person(request)
     steps_context = next_step.get_steps_context(meeting, by)
     if meeting.is_external:
-        context = get_meeting_context(request, meeting, by) | steps_context
+        context = _get_external_context(request, meeting, by) | steps_context
         return render_admin(
             request, "governance/admin/decisions/external/meeting.html", str(meeting), crumb(), **context
         )
@@ -281,7 +281,8 @@ def _describe_sign_off(meeting: Meeting) -> SignOffStatus | None:
     return SignOffStatus(sentence, is_asked=False)
 
 
-def get_meeting_context(request: HttpRequest, meeting: Meeting, by: Person | None) -> dict[str, Any]:
+def _get_external_context(request: HttpRequest, meeting: Meeting, by: Person | None) -> dict[str, Any]:
+    """A meeting of a body that keeps its own record has one page, with no steps."""
     minutes = minutes_actions.latest(meeting)
     minutes_action = "correct-minutes" if minutes or meeting.official_record_url else "add-minutes"
     decisions = get_current_decisions(meeting)
@@ -292,7 +293,7 @@ def get_meeting_context(request: HttpRequest, meeting: Meeting, by: Person | Non
         correct = {"title": action_registry.get_available("item", item, by, names=("correct-title",))}
         if decision:
             correct["decision"] = action_registry.get_available("decision", decision, by, names=("correct-record",))
-        items.append((item, decision, correct, _get_item_actions(item, by), follow_ups))
+        items.append((item, decision, correct, _get_external_item_actions(item, by), follow_ups))
     return {
         "meeting": meeting,
         "corrected_on": corrections.get_corrected_on(meeting),
@@ -304,8 +305,8 @@ def get_meeting_context(request: HttpRequest, meeting: Meeting, by: Person | Non
     }
 
 
-def _get_item_actions(item: AgendaItem, by: Person | None) -> list[AvailableAction]:
-    actions = action_registry.get_available("item", item, by, names=ITEM_ACTIONS)
+def _get_external_item_actions(item: AgendaItem, by: Person | None) -> list[AvailableAction]:
+    actions = action_registry.get_available("item", item, by, names=_EXTERNAL_ITEM_ACTIONS)
     if item.submission and external_meetings.find_sent_item(item.submission) == item:
         edition = item.submission.passage.edition
         return action_registry.get_available("edition", edition, by, names=("their-decision",)) + actions

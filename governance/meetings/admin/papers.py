@@ -1,4 +1,4 @@
-"""Admin actions for a meeting’s papers."""
+"""The screens that attach, correct, publish and take down a meeting’s papers."""
 
 from typing import Any
 

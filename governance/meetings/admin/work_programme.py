@@ -1,4 +1,4 @@
-"""Admin actions for the work programme."""
+"""The screens of the work programme."""
 
 from typing import Any
 
@@ -165,14 +165,6 @@ class PlanItemView(RecordActionView):
     success_message = "Added to the work programme: {object}."
 
 
-ACTIONS: Actions = {
-    "work": {"list": AddToAgendaView, "remove": DropPlannedView},
-    "item": {"refer": ReferItemView, "programme": AddArisingWorkView},
-    "meeting": {"draft-agenda": DraftAgendaView, "add-recurring": CopyItemsView},
-    "body": {"work": PlanItemView},
-}
-
-
 class WorkProgrammeRegisterViewSet(RegisterViewSet):
     model = WorkItem
     name = "work_programme_register"
@@ -198,3 +190,11 @@ class WorkProgrammeRegisterViewSet(RegisterViewSet):
 
     def get_list_buttons(self, by: Person) -> list[Crumb]:
         return get_body_buttons("work", by)
+
+
+ACTIONS: Actions = {
+    "work": {"list": AddToAgendaView, "remove": DropPlannedView},
+    "item": {"refer": ReferItemView, "programme": AddArisingWorkView},
+    "meeting": {"draft-agenda": DraftAgendaView, "add-recurring": CopyItemsView},
+    "body": {"work": PlanItemView},
+}

@@ -1,4 +1,4 @@
-"""Admin actions for a draft's background, contact and appendices."""
+"""The screens for a draft's background, contact and appendices."""
 
 from typing import Any
 

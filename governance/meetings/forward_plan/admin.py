@@ -1,4 +1,4 @@
-"""Actions on the forward plan."""
+"""The screens of the forward plan, and the clerk's tasks to give notice of key decisions."""
 
 from collections.abc import Iterator
 
@@ -87,12 +87,6 @@ class MoveDecisionView(RecordActionView):
     success_message = "Decision dates changed: {object}."
 
 
-ACTIONS: Actions = {
-    "body": {"plan": PlanDecisionView},
-    "plan": {"notice": GiveNoticeView, "withdraw": WithdrawPlanView, "move": MoveDecisionView},
-}
-
-
 class ForwardPlanRegisterViewSet(RegisterViewSet):
     model = PlannedDecision
     name = "forward_plan_register"
@@ -142,3 +136,9 @@ def get_tasks(officer: Officer) -> Iterator[Task]:
             yield Task(
                 due_on, title, "Publish notice", entry.body, context=context, is_deadline=True, group=Group.URGENT
             )
+
+
+ACTIONS: Actions = {
+    "body": {"plan": PlanDecisionView},
+    "plan": {"notice": GiveNoticeView, "withdraw": WithdrawPlanView, "move": MoveDecisionView},
+}

@@ -1,4 +1,4 @@
-"""Admin actions for minutes."""
+"""The screens that write, publish, approve and correct minutes."""
 
 from collections.abc import Iterator
 from copy import copy

@@ -18,8 +18,8 @@ from signpost.inputs.exceptions import UnreadableInputError
 from signpost.word.notices import Notices
 from signpost.word.reader import read_word
 
-HEADING_TAGS = ("h2", "h3", "h4")
-_MAX_LENGTH = 300
+_HEADING_TAGS = ("h2", "h3", "h4")
+_MAX_HEADING_LENGTH = 300
 _NUMBER_PREFIX = r"(?:(?i:agenda item|item|minute)\s+|[A-Z]{1,5}[/.]?)"
 _NUMBER_END = r"(?!\.?\d)(?:[.:)]\s*|\s+)"
 # "4.", "Item 4a:", or a minute number such as "HWB/23/26". "4.1" numbers a paragraph, not an item.
@@ -28,7 +28,7 @@ _BRACKETED_END = re.compile(r"\([^()]*\)$")
 _OTHER_BUSINESS = re.compile(r"a ?o ?(u ?)?b|any other (urgent )?business( aou?b)?")
 _SIMILAR = 0.85
 _SIMILAR_WITH_SAME_NUMBER = 0.6
-MESSAGES = {
+_NOTICES = {
     "table": "Tables are shown as one line for each row",
     "picture": "Pictures were left out",
 }
@@ -64,12 +64,12 @@ class ImportedMinutes:
 def read_minutes(data: bytes, items: Sequence[AgendaItem], sections: Mapping[str, str]) -> ImportedMinutes:
     """Read a Word file, given the present minutes' `sections`. Raise `UnreadableInputError` if it cannot be sorted."""
     document = read_word(data)
-    reader = BlockReader(lambda block: find_item(block, items, seen=()) is not None)
+    reader = _BlockReader(lambda block: _find_item(block, items, seen=()) is not None)
     sorter = _Sorter(items, sections)
     for block in reader.read(document.html):
         sorter.add(block)
     _check_headings(items, sorter.seen)
-    notes = {place: join_blocks(blocks) for place, blocks in sorter.places.items()}
+    notes = {place: _join_blocks(blocks) for place, blocks in sorter.places.items()}
     left_out = {reason: notes.pop(reason) for reason in _REASONS if reason in notes}
     notices = [f"The file has no heading for “{item}”." for item in items if item not in sorter.seen]
     notices += [
@@ -83,9 +83,9 @@ def read_minutes(data: bytes, items: Sequence[AgendaItem], sections: Mapping[str
 
 def find_missing_text(typed: str, imported: str) -> str:
     """Return the paragraphs of a typed note that an imported one lacks."""
-    reader = BlockReader()
-    known = {to_key(get_text(block)) for block in reader.read(imported)}
-    return join_blocks(block for block in reader.read(typed) if to_key(get_text(block)) not in known)
+    reader = _BlockReader()
+    known = {_to_key(_get_text(block)) for block in reader.read(imported)}
+    return _join_blocks(block for block in reader.read(typed) if _to_key(_get_text(block)) not in known)
 
 
 def _check_headings(items: Sequence[AgendaItem], seen: set[AgendaItem]) -> None:
@@ -106,9 +106,9 @@ def _check_headings(items: Sequence[AgendaItem], seen: set[AgendaItem]) -> None:
 
 def _resembles_heading(block: Tag) -> bool:
     """Return whether it stands out or is numbered. A line that ends like a sentence must be both."""
-    if get_text(block).endswith((".", ";", ":", ",", " and")):
-        return is_heading(block) and bool(read_number(block))
-    return is_heading(block) or bool(read_number(block))
+    if _get_text(block).endswith((".", ";", ":", ",", " and")):
+        return _is_heading(block) and bool(_read_number(block))
+    return _is_heading(block) or bool(_read_number(block))
 
 
 class _Sorter:
@@ -116,7 +116,7 @@ class _Sorter:
 
     def __init__(self, items: Sequence[AgendaItem], sections: Mapping[str, str]) -> None:
         self.items = items
-        self.lines = {name: set(map(to_key, minutes_text.list_lines(html))) for name, html in sections.items()}
+        self.lines = {name: set(map(_to_key, minutes_text.list_lines(html))) for name, html in sections.items()}
         self.places: dict[str, list[Tag]] = defaultdict(list)
         self.seen: set[AgendaItem] = set()
         # The items with text under their heading, unlike those in a list of contents.
@@ -130,9 +130,9 @@ class _Sorter:
         self.is_in_resolution = False
 
     def add(self, block: Tag) -> None:
-        text = get_text(block)
-        key = to_key(text)
-        item = find_item(block, self.items, seen=self.seen)
+        text = _get_text(block)
+        key = _to_key(text)
+        item = _find_item(block, self.items, seen=self.seen)
         if item and self._can_start(item, block):
             self._start(item, block)
             return
@@ -156,16 +156,16 @@ class _Sorter:
         """Private text ends only at a new item's heading, not at a line that happens to give a public item's title."""
         if exempt_information.is_private(item):
             return True
-        extra_words = to_key(get_text(block)).replace(to_key(item.display_title), "")
-        if _PRIVATE.search(extra_words) and not _PRIVATE.search(to_key(item.display_title)):
+        extra_words = _to_key(_get_text(block)).replace(_to_key(item.display_title), "")
+        if _PRIVATE.search(extra_words) and not _PRIVATE.search(_to_key(item.display_title)):
             return False
         if self.is_private and item in self.minuted:
             return False
-        if self.heading is None or read_number(block) == item.display_number:
+        if self.heading is None or _read_number(block) == item.display_number:
             return True
-        if is_heading(self.heading) and not is_heading(block):
+        if _is_heading(self.heading) and not _is_heading(block):
             return False
-        return not (self.is_private and read_number(self.heading) and not read_number(block))
+        return not (self.is_private and _read_number(self.heading) and not _read_number(block))
 
     def _start(self, item: AgendaItem, block: Tag) -> None:
         if self.is_private and not exempt_information.is_private(item):
@@ -194,21 +194,21 @@ class _Sorter:
             return True
         if not self.is_in_resolution or self._is_other_item(block):
             return False
-        return block.name in ("ul", "ol") or bool(_CLAUSE.match(get_text(block)))
+        return block.name in ("ul", "ol") or bool(_CLAUSE.match(_get_text(block)))
 
     def _is_other_item(self, block: Tag) -> bool:
         """Return whether the block is set out like the last item's heading."""
         if self.heading is None:
             return False
-        if block.name in HEADING_TAGS and block.name == self.heading.name:
+        if block.name in _HEADING_TAGS and block.name == self.heading.name:
             return True
-        is_clause = get_text(block).endswith((".", ";", " and"))
-        return is_heading(block) and bool(read_number(block)) and not is_clause
+        is_clause = _get_text(block).endswith((".", ";", " and"))
+        return _is_heading(block) and bool(_read_number(block)) and not is_clause
 
     def _choose_place(self, block: Tag, key: str) -> None:
         if self.is_private:
             return
-        if _PRIVATE.match(key) or (is_heading(block) and _PRIVATE.search(key)):
+        if _PRIVATE.match(key) or (_is_heading(block) and _PRIVATE.search(key)):
             self.place = MARKED_PRIVATE
             self.is_private = True
         elif self._is_other_item(block):
@@ -216,23 +216,26 @@ class _Sorter:
         elif self.item is None:
             if _OTHERS_PRESENT.match(key) or key in self.lines.get(minutes_text.OPENING, ()):
                 self.place = minutes_text.OPENING
-            elif _MEMBERS_PRESENT.match(key) or is_heading(block):
+            elif _MEMBERS_PRESENT.match(key) or _is_heading(block):
                 self.place = FRONT_MATTER
 
 
-class BlockReader:
-    """Each list item becomes a list of its own, because Word often numbers item headings as a list."""
+class _BlockReader:
+    """Flatten a document into the paragraphs, headings and list items that a note can hold.
+
+    Each list item becomes a list of its own, because Word often numbers item headings as a list.
+    """
 
     def __init__(self, is_item_heading: Callable[[Tag], bool] = lambda block: False) -> None:
         self.is_item_heading = is_item_heading
-        self.notices = Notices(MESSAGES)
+        self.notices = Notices(_NOTICES)
 
     def read(self, html: str) -> list[Tag]:
         soup = BeautifulSoup(html, "html.parser")
         for picture in soup.find_all("img"):
             self.notices.add("picture")
             picture.decompose()
-        return [block for block in self._read_children(soup) if get_text(block)]
+        return [block for block in self._read_children(soup) if _get_text(block)]
 
     def _read_children(self, parent: Tag) -> Iterator[Tag]:
         for tag in parent.find_all(recursive=False):
@@ -242,7 +245,7 @@ class BlockReader:
                 yield from self._read_list(tag)
             elif tag.name in ("div", "blockquote", "figure"):
                 yield from self._read_children(tag)
-            elif tag.name in HEADING_TAGS:
+            elif tag.name in _HEADING_TAGS:
                 yield tag
             else:
                 yield from self._read_paragraph(tag.decode_contents())
@@ -274,7 +277,7 @@ class BlockReader:
             yield _parse(f"<p>{caption.decode_contents()}</p>")
         rows = [row for row in table.find_all("tr") if row.find_parent("table") is table]
         cells = [row.find_all(recursive=False) for row in rows]
-        lines = [" | ".join(map(get_text, row)) for row in cells]
+        lines = [" | ".join(map(_get_text, row)) for row in cells]
         blocks = [block for row in cells for block in self._read_row(row)]
         if any(map(self.is_item_heading, blocks)):
             yield from blocks
@@ -284,17 +287,17 @@ class BlockReader:
 
     def _read_row(self, cells: Iterable[Tag]) -> list[Tag]:
         blocks = [block for cell in cells for block in self._read_children(cell)]
-        if len(blocks) > 1 and blocks[1].name == "p" and _LONE_NUMBER.fullmatch(get_text(blocks[0])):
-            number = get_text(blocks.pop(0))
+        if len(blocks) > 1 and blocks[1].name == "p" and _LONE_NUMBER.fullmatch(_get_text(blocks[0])):
+            number = _get_text(blocks.pop(0))
             blocks[0].insert(0, f"{number} ")
         return blocks
 
 
-def join_blocks(blocks: Iterable[Tag]) -> str:
+def _join_blocks(blocks: Iterable[Tag]) -> str:
     """Return the blocks as a note, in which any heading is a subheading."""
     html = ""
     for block in blocks:
-        name = "h3" if block.name in HEADING_TAGS else block.name
+        name = "h3" if block.name in _HEADING_TAGS else block.name
         html += f"<{name}>{block.decode_contents()}</{name}>"
     return minutes_text.clean_html(html.replace("</ul><ul>", "").replace("</ol><ol>", ""))
 
@@ -303,49 +306,49 @@ def _parse(html: str) -> Tag:
     return BeautifulSoup(html, "html.parser").find_all(recursive=False)[0]
 
 
-def get_text(block: Tag) -> str:
+def _get_text(block: Tag) -> str:
     return " ".join(minutes_text.list_lines(str(block)))
 
 
-def to_key(text: str) -> str:
+def _to_key(text: str) -> str:
     """Reduce text to its words, for comparison."""
     return " ".join(re.findall(r"\w+", normalize_text(text).replace("&", " and ")))
 
 
-def is_heading(block: Tag) -> bool:
+def _is_heading(block: Tag) -> bool:
     """Return whether it has a heading style, or is short and all in bold or capitals."""
-    if block.name in HEADING_TAGS:
+    if block.name in _HEADING_TAGS:
         return True
-    title = _remove_number(get_text(block))
+    title = _remove_number(_get_text(block))
     bold = "".join(bold.get_text() for bold in block.find_all("b"))
-    is_bold = bool(bold) and to_key(title) in to_key(bold)
-    return len(title) <= _MAX_LENGTH and (is_bold or title.isupper())
+    is_bold = bool(bold) and _to_key(title) in _to_key(bold)
+    return len(title) <= _MAX_HEADING_LENGTH and (is_bold or title.isupper())
 
 
-def read_number(block: Tag) -> str:
+def _read_number(block: Tag) -> str:
     if block.name == "ol":
         return str(block["start"])
-    match = _NUMBER.match(get_text(block))
+    match = _NUMBER.match(_get_text(block))
     return match[1] if match else ""
 
 
-def find_item(block: Tag, items: Sequence[AgendaItem], *, seen: Collection[AgendaItem]) -> AgendaItem | None:
+def _find_item(block: Tag, items: Sequence[AgendaItem], *, seen: Collection[AgendaItem]) -> AgendaItem | None:
     """Return the item that the block is the heading of. Minute numbers often differ from the agenda's."""
-    text = get_text(block)
-    if block.name == "ul" or len(text) > _MAX_LENGTH:
+    text = _get_text(block)
+    if block.name == "ul" or len(text) > _MAX_HEADING_LENGTH:
         return None
     title = _remove_number(text)
-    keys = {to_key(wording) for wording in (text, title, _BRACKETED_END.sub("", title))} - {""}
-    number = read_number(block)
-    stands_out = is_heading(block)
+    keys = {_to_key(wording) for wording in (text, title, _BRACKETED_END.sub("", title))} - {""}
+    number = _read_number(block)
+    stands_out = _is_heading(block)
     ranks = {}
     for item in items:
-        titles = {to_key(item.display_title), to_key(exempt_information.title(item))}
+        titles = {_to_key(item.display_title), _to_key(exempt_information.title(item))}
         has_number = number == item.display_number
         if keys & titles or (_is_other_business(keys) and _is_other_business(titles)):
             similarity = 1.0
         elif stands_out and (item not in seen or has_number or exempt_information.is_private(item)):
-            similarity = max(_compare(to_key(title), known_title) for known_title in titles)
+            similarity = max(_compare(_to_key(title), known_title) for known_title in titles)
         else:
             continue
         if similarity >= (_SIMILAR_WITH_SAME_NUMBER if has_number else _SIMILAR):

@@ -13,7 +13,7 @@ from governance.decisions.actions import record as record_actions
 from governance.documents import approval_status
 from governance.exceptions import ActionError
 from governance.meetings import papers as meeting_papers
-from governance.meetings import public as meeting_presenters
+from governance.meetings import public
 from governance.meetings.actions import (
     action_items,
     attendance,
@@ -595,7 +595,7 @@ def test_removed_item_rejects_all_actions(send_board):
     )
     papers.publish_papers(meeting=meeting, by=send_board.clerk)
     meeting.refresh_from_db()
-    assert [each.title for each in meeting_presenters.build_page(meeting).items] == ["The plan"]
+    assert [each.title for each in public.build_page(meeting).items] == ["The plan"]
 
 
 def test_removed_submission_can_be_relisted_or_returned_to_draft(send_board, edition, submission):

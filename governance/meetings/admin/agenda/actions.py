@@ -1,4 +1,4 @@
-"""Admin actions for agenda items."""
+"""The buttons of an agenda item, and their forms."""
 
 from typing import Any
 

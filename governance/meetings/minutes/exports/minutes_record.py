@@ -35,8 +35,8 @@ _RESOLVES_TO_REJECT = re.compile(r"That .* (be rejected|is not met)\.?")
 _HEADING = re.compile(r"(<h[23]>.*?</h[23]>)", re.DOTALL)
 
 
-class StandingItems:
-    """Each section goes under its agenda item or, if there is none, after the attendance."""
+class _StandingItems:
+    """The apologies and declarations of interest. Each goes under its agenda item or, if there is none, after the attendance."""
 
     def __init__(self, meeting: Meeting, items: Sequence[AgendaItem], notes: Mapping[str, str]) -> None:
         self.meeting = meeting
@@ -99,13 +99,13 @@ def build_sections(meeting: Meeting, notes: Mapping[str, str]) -> dict[str, list
     """Return the public minutes by section. A note on a private item is left out."""
     attendance, is_quorate = attendance_list.summarise_attendance(meeting)
     items = load_agenda(meeting)
-    standing = StandingItems(meeting, list(items), notes)
+    standing = _StandingItems(meeting, list(items), notes)
     sections: dict[str, list[Part]] = {
         "meeting_heading": [Heading("Attendance")],
         minutes_text.ATTENDANCE: attendance,
         **standing.build_sections(None),
         minutes_text.OPENING: to_parts(notes.get(minutes_text.OPENING, "")),
-        minutes_text.SHORTFALLS: list(summarise_shortfalls(items)),
+        minutes_text.SHORTFALLS: list(_summarise_shortfalls(items)),
     }
     for item in items:
         sections |= _build_item_sections(item, standing, is_quorate)
@@ -117,7 +117,7 @@ def list_empty_items(meeting: Meeting, notes: Mapping[str, str]) -> list[AgendaI
     """Return the items that would have only a heading."""
     _, is_quorate = attendance_list.summarise_attendance(meeting)
     items = list(load_agenda(meeting))
-    standing = StandingItems(meeting, items, notes)
+    standing = _StandingItems(meeting, items, notes)
     empty = []
     for item in items:
         sections = _build_item_sections(item, standing, is_quorate)
@@ -126,7 +126,7 @@ def list_empty_items(meeting: Meeting, notes: Mapping[str, str]) -> list[AgendaI
     return empty
 
 
-def _build_item_sections(item: AgendaItem, standing: StandingItems, is_quorate: bool | None) -> dict[str, list[Part]]:
+def _build_item_sections(item: AgendaItem, standing: _StandingItems, is_quorate: bool | None) -> dict[str, list[Part]]:
     name = minutes_text.get_note_name(item)
     note = "" if exempt_information.is_private(item) else standing.notes.get(name, "")
     return {
@@ -327,7 +327,7 @@ def list_shortfalls(decision: Decision, item: AgendaItem) -> list[str]:
     return shortfalls.describe(taken, is_private=exempt_information.is_private_decision(decision))
 
 
-def summarise_shortfalls(items: Iterable[AgendaItem]) -> Iterator[Paragraph]:
+def _summarise_shortfalls(items: Iterable[AgendaItem]) -> Iterator[Paragraph]:
     """State each shortfall once, with the items that it affects and the reasons given."""
     cases: dict[str, list[tuple[str, str]]] = defaultdict(list)
     for item in items:

@@ -45,7 +45,7 @@ def flatten(reader: PdfReader) -> tuple[BytesIO, list[str]]:
     originals = []
     for page in writer.pages:
         annotations = _list_annotations(page)
-        if draw_missing_values(writer, page):
+        if _draw_missing_values(writer, page):
             notices.add(_REDRAWN_NOTICE)
         _flatten_page(writer, page, annotations)
         originals += [annotation for annotation in annotations if get_entry(annotation, "/Subtype") != "/Link"]
@@ -188,8 +188,8 @@ def _draw_on_top(writer: PdfWriter, page: PageObject, drawings: list[str]) -> No
     wrap_content(writer, page, before=["q"] * saves, after=["Q"] * (saves + depth) + drawings)
 
 
-def draw_missing_values(writer: PdfWriter, page: PageObject) -> bool:
-    """Give an appearance to each filled-in field that needs one, and return whether any did."""
+def _draw_missing_values(writer: PdfWriter, page: PageObject) -> bool:
+    """Give an appearance to each filled-in field that needs one (ISO 32000-1, 12.7.3.3). Return whether any did."""
     form = get_entry(writer.root_object, "/AcroForm")
     is_out_of_date = get_entry(form, "/NeedAppearances") == BooleanObject(True)
     values = {}

@@ -1,4 +1,4 @@
-"""Number a volume's pages, list its contents and write its PDF."""
+"""Write a volume's PDF: render each section, list the contents and number the pages."""
 
 import gc
 import logging
@@ -64,17 +64,17 @@ def render_outline(outline: Outline, letterhead: Letterhead = NO_LETTERHEAD) -> 
     return rendered
 
 
-def render_section(section: Section) -> Rendered:
+def _render_section(section: Section) -> Rendered:
     if not section.url:
         return _render_parts(section, *section.parts)
     if section.extension not in (".pdf", ".docx"):
-        return render_link(section)
+        return _render_link(section)
     if not storage.is_intact(section.sha256):
-        return render_link(section, "The stored file is missing or has been altered.")
+        return _render_link(section, "The stored file is missing or has been altered.")
     return _open_pdf(section) if section.extension == ".pdf" else _convert_word(section)
 
 
-def render_link(section: Section, problem: str = "") -> Rendered:
+def _render_link(section: Section, problem: str = "") -> Rendered:
     """Return a page that links to a file which the pack cannot hold."""
     rendered = _render_parts(
         section,
@@ -108,7 +108,7 @@ def _convert_word(section: Section) -> Rendered:
     try:
         document = read_word(remove_location(storage.path(section.sha256).read_bytes()))
     except UnreadableInputError as error:
-        return render_link(section, str(error))
+        return _render_link(section, str(error))
     note = (
         '<p><small>Converted from Word. For its layout and any charts, <a href="{}">see the original</a>.</small></p>'
     )
@@ -121,10 +121,10 @@ def _open_pdf(section: Section) -> Rendered:
     path = storage.path(section.sha256)
     # A draft's attachments, unlike papers, were not checked when they were uploaded.
     if section.is_attachment and (errors := validators.validate_pdf(section.title, path.read_bytes())):
-        return render_link(section, " ".join(errors))
+        return _render_link(section, " ".join(errors))
     file = open_without_location(path)
     reader = PdfReader(file)
-    rendered = Rendered(file, len(reader.pages), is_uploaded=True, has_own_numbers=is_typeset_here(reader))
+    rendered = Rendered(file, len(reader.pages), is_uploaded=True, has_own_numbers=_is_typeset_here(reader))
     if "/StructTreeRoot" not in reader.root_object:
         rendered.notices.append(
             "This PDF has no accessibility tags, so screen readers may not read it. It may be a scan."
@@ -162,7 +162,7 @@ def write(content: Content, published: dict[str, int], file: BinaryIO) -> tuple[
                 key = error.args[0]
                 logger.warning("A PDF could not be merged into an agenda pack.", exc_info=True)
                 rendered[key].file.close()
-                rendered[key] = render_link(sections[key], UNREADABLE)
+                rendered[key] = _render_link(sections[key], UNREADABLE)
             else:
                 return allotted, {key: section.notices for key, section in rendered.items()}
     finally:
@@ -179,12 +179,12 @@ def number_pages(first: int, allotted: int, actual: int) -> list[str]:
 
 def _render(section: Section) -> Rendered:
     try:
-        return render_section(section)
+        return _render_section(section)
     except Exception:  # one bad upload must not leave the board without its other papers
         if not section.url:
             raise
         logger.warning("A file could not be converted for an agenda pack.", exc_info=True)
-        return render_link(section, UNREADABLE)
+        return _render_link(section, UNREADABLE)
 
 
 def _first_pages(allotted: dict[str, int]) -> dict[str, int]:
@@ -226,7 +226,7 @@ def _merge(
                 key, source.file, f"{section.label}: {section.title}" if section else cover.title, numbers
             )
             if source.has_own_numbers:
-                remove_numbers(pages)
+                _remove_numbers(pages)
             for page, number, footer in zip(pages, numbers, footers, strict=True):
                 stamp(
                     merger.writer, page, header=content.marking, footer=footer, number=number, shrink=source.is_uploaded
@@ -239,7 +239,10 @@ def _merge(
 
 
 def stamp(writer: PdfWriter, page: PageObject, *, header: str, footer: str, number: str, shrink: bool) -> None:
-    """Stamp the page. With `shrink`, first reduce its content, so that the stamp covers none of it."""
+    """Print the number and marking on a page of any size or rotation, without parsing its content.
+
+    With `shrink`, first reduce the content, so that the stamp covers none of it.
+    """
     # The middle two edges bound the overlap of the two boxes, which is what a viewer shows.
     edges = [float(edge) for edge in (*page.mediabox, *page.cropbox)]
     left, right = sorted(edges[0::2])[1:3]
@@ -296,11 +299,11 @@ def _text(font: str, text: str, size: int, x: float, y: float) -> str:
     return f"BT {font} {size} Tf {format_operands((x, y))} Td <{text.encode('cp1252', 'replace').hex()}> Tj ET"
 
 
-def is_typeset_here(reader: PdfReader) -> bool:
+def _is_typeset_here(reader: PdfReader) -> bool:
     return str(get_entry(reader.metadata, "/Producer")).startswith("WeasyPrint")
 
 
-def remove_numbers(pages: list[PageObject]) -> None:
+def _remove_numbers(pages: list[PageObject]) -> None:
     """Take "Page 1 of 4" off a PDF that Signpost made, such as a briefing note, to leave only the pack's number.
 
     WeasyPrint draws the bottom right margin after the rest of the page, so the number is the last text.

@@ -34,7 +34,7 @@ class Merger:
     def __init__(self, *, title: str, author: str) -> None:
         self.writer = PdfWriter()
         self.writer.add_metadata({"/Title": title, "/Author": author})
-        self._tags = TagTree(self.writer)
+        self._tags = _TagTree(self.writer)
         self._labels = ArrayObject()
         self._links: dict[str, PageObject] = {}
 
@@ -47,7 +47,7 @@ class Merger:
             self.writer.append(reader, outline_item=bookmark, excluded_fields=["/StructParent"])
             pages = list(self.writer.pages[start:])
             self._tags.copy(reader, pages)
-            copy_layers(reader, self.writer)
+            _copy_layers(reader, self.writer)
             self.writer.reset_translation(reader)
         self._links[SECTION_LINK + key] = pages[0]
         for index, number in enumerate(numbers, start):
@@ -82,7 +82,7 @@ def _resolve_named_links(reader: PdfReader) -> None:
                     holder[NameObject(key)] = named[name].dest_array
 
 
-def copy_layers(reader: PdfReader, writer: PdfWriter) -> None:
+def _copy_layers(reader: PdfReader, writer: PdfWriter) -> None:
     """Keep the layers (ISO 32000-1, 8.11) of a PDF that has just been appended on or off.
 
     pypdf drops the settings, which would show every layer.
@@ -112,7 +112,9 @@ def _copy_references(parent: object, key: str, writer: PdfWriter) -> list[object
     return [layer.clone(writer).indirect_reference for layer in layers]
 
 
-class TagTree:
+class _TagTree:
+    """Copy accessibility tags (ISO 32000-1, 14.7) into the merged PDF. pypdf drops them when it joins files."""
+
     def __init__(self, writer: PdfWriter) -> None:
         self._writer = writer
         self._root = add_object(writer, entries(Type=NameObject("/StructTreeRoot")))
