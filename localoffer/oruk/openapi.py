@@ -212,7 +212,7 @@ def _service_schema() -> Values:
 
 
 def _field_schema(field: ListingField) -> Values:
-    by_type = {
+    by_type: dict[str, dict[str, Any]] = {
         "boolean": BOOLEAN,
         "integer": {"type": "integer", "minimum": 0},
         "age": {"type": "number", "minimum": 0},
