@@ -33,7 +33,7 @@ def is_in_use(today: date) -> bool:
 def get_forward_plan() -> ForwardPlan:
     """Return published entries: planned ones by date, and those taken or withdrawn in the last twelve months."""
     noticed = PlannedDecision.objects.filter(noticed_at__isnull=False).select_related(
-        "body", "document", "decision__body"
+        "body", "document", "decision__body", "decision__current"
     )
     today = timezone.localdate()
     year_ago = today.replace(day=1, year=today.year - 1)
