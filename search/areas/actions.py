@@ -59,6 +59,7 @@ def load_postcodes(path: Path | None = None) -> int:
         return 0
     version = _version(path)
     loaded = LoadedTable.objects.filter(name="postcodes").values_list("version", flat=True).first()
+    loaded = loaded and loaded.partition(", places ")[0]  # a stored version may end with a digest of place names
     if loaded is not None and (loaded == version or (path is None and not loaded.startswith(PACKAGE))):
         return Postcode.objects.count()
     rows = (
