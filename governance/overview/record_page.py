@@ -117,7 +117,7 @@ def _field_values(row: Model) -> list[tuple[str, str]]:
         values = {name: value for name, value in values.items() if name not in Terms.PROCEDURE_FIELDS}
     names = field_changes.RelatedNames([(type(row), values)])
     fields = [field for field in row._meta.concrete_fields if field.column in values]
-    pairs = [(_label(field), field_changes.display_value(field, values[field.column], names)) for field in fields]
+    pairs = [(_label(field), field_changes.display_value(field, values[str(field.column)], names)) for field in fields]
     return [(label, text) for label, text in pairs if text != field_changes.BLANK]
 
 

@@ -131,7 +131,7 @@ def record_imported_decision(
             wording=wording,
             basis=Basis.IMPORTED,
             minute_number=minute_number,
-            decided_on=decided_on,
+            first_decided_on=decided_on,
             date_stated="" if decided_on else (date_stated or NOT_STATED),
             quorum={"present": None, "members": None, "required": None, "met": None, "sentences": [QUORUM_UNKNOWN]},
             recorded_at=timezone.now(),

@@ -106,7 +106,7 @@ def changed_columns(now: dict[str, Any], then: dict[str, Any]) -> list[str]:
 
 
 def _columns(model: type[models.Model]) -> list[str]:
-    return [field.column for field in model._meta.concrete_fields]
+    return [field.column for field in model._meta.concrete_fields if field.column]
 
 
 def _serialize(model: type[models.Model], row: dict[str, Any]) -> dict[str, Any]:

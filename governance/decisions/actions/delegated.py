@@ -82,7 +82,7 @@ def decide_outside_a_meeting(
             title=title,
             authority=mandate.clause,
             quorum=decision_base.build_empty_quorum(_describe_responses(body, mandate, resolution)),
-            shortfalls=shortfalls.find_missing_implications(submission),
+            first_shortfalls=shortfalls.find_missing_implications(submission),
             replaces=replaces,
             **model_fields(mandate),
             **model_fields(privacy),

@@ -89,7 +89,7 @@ def build_decision(item: AgendaItem, resolution: Resolution) -> Decision:
         pin=decision_base.snapshot_decided_on(item.submission, resolution),
         title=item.title,
         outcome=resolution.outcome,
-        decided_on=resolution.decided_on,
+        first_decided_on=resolution.decided_on,
         kind=resolution.kind,
         concerns=resolution.concerns,
     )

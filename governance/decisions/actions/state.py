@@ -69,7 +69,7 @@ def _derive_states(decisions: QuerySet[Decision]) -> dict[int, DecisionState]:
     for decision in rows:
         states[decision.pk] = _build_state(decision, states)
 
-    undoing = defaultdict(list)
+    undoing: dict[int | None, list[Decision]] = defaultdict(list)
     # Newest first, so that a correction knows its own last version before it passes that back.
     for decision in reversed(rows):
         state = states[decision.pk]
@@ -92,7 +92,8 @@ def _load(decisions: QuerySet[Decision]) -> list[Decision]:
         has_referral=Exists(sent_back),
         amends_submitted_text=Q(pin__amends=F("submission__pin")),
     )
-    by_pk = {decision.pk: decision for decision in annotated.prefetch_related("date_corrections").order_by("pk")}
+    rows = annotated.prefetch_related("date_corrections").order_by("pk")
+    by_pk: dict[int | None, Decision] = {decision.pk: decision for decision in rows}
     for decision in by_pk.values():
         decision.concerns = by_pk.get(decision.concerns_id)
     return list(by_pk.values())
