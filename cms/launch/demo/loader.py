@@ -8,7 +8,7 @@ from django.db import transaction
 from django.utils import timezone
 
 import search.indexing.actions
-from cms.accounts.acting_clerks import report_acting_clerks
+from cms.accounts.acting_clerks.actions import report_acting_clerks
 from cms.launch.demo import accounts, area, news, notices, office_files, old_website, starter, translations, week
 from cms.launch.demo.dates import resolve_text
 from cms.launch.demo.governance import (

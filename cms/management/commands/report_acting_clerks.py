@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from cms.accounts.acting_clerks import report_acting_clerks
+from cms.accounts.acting_clerks.actions import report_acting_clerks
 from signpost.cli.base import QuickStartCommand
 
 

@@ -13,12 +13,12 @@ from django.utils import timezone
 
 from cms.launch.demo.dates import as_of, weekday
 from cms.launch.demo.governance import annual_plans, coproduction, draft_strategy, indicators, texts
+from cms.launch.demo.governance.actions import add_reported_meeting
 from cms.launch.demo.governance.boards import COUNCIL, add_joiner_and_leaver, create_bodies, create_people
 from cms.launch.demo.governance.steps import (
     COMMAND,
     INVENTED,
     LONDON,
-    add_reported_meeting,
     get_person,
     moment,
     schedule_meeting,

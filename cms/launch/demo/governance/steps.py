@@ -4,11 +4,9 @@ from datetime import date, datetime, time
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from governance.core.ledger import chain
 from governance.core.ledger.actors import Command
 from governance.meetings.actions import agenda, schedule, status
 from governance.models import Body, Meeting, Person
-from governance.states import MeetingState
 
 INVENTED = "Invented for the demonstration"
 COMMAND = Command("demo")
@@ -46,10 +44,3 @@ def hold_scrutiny_meeting(starts_at: datetime, title: str) -> Meeting:
     meeting = schedule_meeting(get_body(SCRUTINY), starts_at, in_the_past=True)
     agenda.list_item(meeting=meeting, title=title, by=clerk)
     return status.hold_meeting(meeting=meeting, by=clerk)
-
-
-def add_reported_meeting(*, body: Body, starts_at: datetime, source: str, by: Person) -> Meeting:
-    """Add a past meeting that is known only from `source`, which no screen can do."""
-    meeting = Meeting(body=body, starts_at=starts_at, source=source, state=MeetingState.REPORTED)
-    with chain.write_transaction():
-        return chain.save_with_entry(meeting, action="meeting.reported", by=by)
