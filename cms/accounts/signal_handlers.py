@@ -11,7 +11,7 @@ from django.http import HttpRequest
 from wagtail.log_actions import get_active_log_context
 
 from cms.accounts import monitoring
-from cms.accounts.acting_clerks import actions
+from cms.accounts.acting_clerks import actions as acting_clerks
 from cms.accounts.audit import log_event, record_change, record_sign_in_change
 from cms.accounts.sign_in import second_factor
 from cms.models import User
@@ -69,4 +69,4 @@ def connect() -> None:
     mfa_signals.authenticator_reset.connect(on_recovery_codes_reset)
     pre_delete.connect(on_user_deleted, sender=User)
     access_granted.connect(on_access_granted)
-    actions.connect()
+    acting_clerks.connect()

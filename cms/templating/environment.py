@@ -25,9 +25,9 @@ from cms.templating.filters import linkify_contacts
 from cms.templating.metadata import page_metadata
 from cms.translations import selectors as translations
 from cms.translations.versions.public_text import build_version_label
+from governance import action_statuses
 from governance.coproduction.consultations.public import open_consultations
 from governance.core.files import snapshot_html
-from governance.models.delivery import action_statuses
 from governance.overview import public as governance_sections
 from governance.overview.editions.public.layout import lay_out_draft
 from governance.ui.public import glossary

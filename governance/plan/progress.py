@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from datetime import date, timedelta
 from typing import cast
 
+from governance import action_statuses
 from governance.models import (
     Milestone,
     PlanAction,
@@ -14,7 +15,6 @@ from governance.models import (
     ProgressUpdate,
     ReportingRound,
 )
-from governance.models.delivery import action_statuses
 from governance.models.delivery.due_dates import Due, DuePeriod, describe_due
 from signpost.dates import format_date
 

@@ -3,8 +3,8 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+from governance import action_statuses
 from governance.models import ReportingRound
-from governance.models.delivery import action_statuses
 from governance.plan import selectors
 from governance.plan.measures import ByPriority
 from governance.plan.progress import NO_UPDATE, ActionProgress, PriorityProgress

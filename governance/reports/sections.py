@@ -9,6 +9,7 @@ from itertools import groupby
 from django.conf import settings
 from django.utils.text import get_text_list
 
+from governance import action_statuses
 from governance.approvals.prior_approvals import selectors as prior_approvals
 from governance.core.ledger import corrections
 from governance.indicators.charts import render_chart
@@ -25,7 +26,6 @@ from governance.models import (
     Priority,
     Reading,
 )
-from governance.models.delivery import action_statuses
 from governance.plan import lateness
 from governance.plan.counts import describe_counts
 from governance.plan.measures import ByPriority, describe_status

@@ -2,7 +2,7 @@
 
 from django import template
 
-from governance.models.delivery.action_statuses import STATUSES
+from governance.action_statuses import STATUSES
 
 register = template.Library()
 

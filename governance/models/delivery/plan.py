@@ -9,9 +9,9 @@ from django.db.models import Q
 from django.urls import reverse
 from django.utils.text import capfirst
 
+from governance import action_statuses
 from governance.models.base import AppendOnly, GovernedManager, Ledgered, UndiscardedManager
 from governance.models.bodies import Person, new_salt
-from governance.models.delivery import action_statuses
 from governance.models.delivery.due_dates import DuePeriod, describe_due
 from governance.models.delivery.indicators import Indicator
 from governance.models.documents import Edition

@@ -7,8 +7,8 @@ from django.db.models import Q
 from django.urls import reverse
 from django.utils.crypto import salted_hmac
 
+from governance import action_statuses
 from governance.models.bodies import Person
-from governance.models.delivery import action_statuses
 from governance.models.delivery.indicators import Indicator
 from governance.models.delivery.plan import PlanAction, PlanYear, ProgressUpdate
 from governance.models.delivery.risks import Impact, Likelihood, Risk

@@ -4,9 +4,9 @@ from django.template.defaultfilters import pluralize
 from django.urls import reverse
 from django.utils.text import capfirst
 
+from governance.action_statuses import STATUSES
 from governance.indicators.budgets import BudgetLine, BudgetNote
 from governance.models import Indicator, SubmittedUpdate
-from governance.models.delivery.action_statuses import STATUSES
 from governance.overview.brief.lines import Group, Line, Section, describe_days_late
 from governance.overview.brief.reader import Reader
 from governance.overview.brief.waits import LONGEST, list_longest_waits

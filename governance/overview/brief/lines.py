@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from django.template.defaultfilters import pluralize
 
-from governance.models.delivery.action_statuses import Colour
+from governance.action_statuses import Colour
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -9,9 +9,9 @@ from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 
+from governance import action_statuses
 from governance.exceptions import raise_if_errors
 from governance.models import PlanYear
-from governance.models.delivery import action_statuses
 from governance.plan.imports import actions as tracker_actions
 from governance.plan.imports.columns import LABELS, guess_columns, guess_sheets, open_tracker, validate_columns
 from governance.plan.imports.preview import Preview, Question

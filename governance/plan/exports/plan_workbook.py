@@ -13,9 +13,9 @@ from operator import itemgetter
 from django.utils import timezone
 from django.utils.text import slugify
 
+from governance import action_statuses
 from governance.documents import approval_status
 from governance.models import PlanAction, PlanYear, ReportingRound
-from governance.models.delivery import action_statuses
 from governance.models.hiding.reader import as_the_public
 from governance.plan import measures, selectors
 from governance.plan.progress import STANDING_LABELS, STATUS_LABELS, ActionProgress, PriorityProgress

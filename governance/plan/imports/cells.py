@@ -11,8 +11,8 @@ from django.core.exceptions import ValidationError
 from django.db.models import DateField, Field, TextField
 from django.utils.text import Truncator
 
+from governance import action_statuses
 from governance.models import PlanAction, PlanYear, ProgressUpdate
-from governance.models.delivery import action_statuses
 from governance.models.delivery.due_dates import EXAMPLES, MONTHS, QUARTERS, TERMS, Due, parse_due
 from governance.plan import validators
 from signpost.inputs.limits import MAX_LONG_TEXT

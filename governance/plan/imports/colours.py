@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from django.template.defaultfilters import pluralize
 
-from governance.models.delivery import action_statuses
+from governance import action_statuses
 from governance.plan.imports.cells import quote, read_colour, read_shade, read_status
 from governance.plan.imports.colour_key import USUAL_MEANINGS, interpret, name_shades
 from governance.plan.imports.layout import TrackerRow

@@ -6,8 +6,8 @@ from typing import Any
 
 from django.template.defaultfilters import pluralize
 
+from governance import action_statuses
 from governance.models import PlanAction, Priority
-from governance.models.delivery import action_statuses
 from governance.plan.imports.columns import LABELS
 from governance.plan.imports.layout import TrackerRow
 

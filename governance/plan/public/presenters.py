@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from datetime import date
 from functools import cached_property
 
+from governance import action_statuses
 from governance.documents.selectors import PublicEdition
 from governance.models import Document, PlanYear, Priority, ReportingRound
-from governance.models.delivery import action_statuses
 from governance.plan import selectors
 from governance.plan.lateness import Lateness, count_late
 from governance.plan.measures import MeasureProgress

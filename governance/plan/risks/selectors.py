@@ -7,8 +7,8 @@ from typing import NamedTuple
 from django.db.models import QuerySet
 from django.urls import reverse
 
+from governance.action_statuses import AMBER, GREEN, RED, Colour
 from governance.models import PlanYear, ReportingRound, Risk, RoundRisks
-from governance.models.delivery.action_statuses import AMBER, GREEN, RED, Colour
 
 
 class Level(NamedTuple):

@@ -8,11 +8,11 @@ from django import forms
 from django.core.validators import MaxLengthValidator
 from django.utils import timezone
 
+from governance import action_statuses
 from governance.exceptions import ActionError
 from governance.indicators.forecasts import get_default_kind
 from governance.indicators.values import parse_value, to_number, validate_value
 from governance.models import Indicator, Reading, Risk, SubmittedUpdate
-from governance.models.delivery import action_statuses
 from governance.models.delivery.risks import Impact, Likelihood
 from governance.plan.progress import ActionProgress
 from governance.plan.rounds import selectors

@@ -12,7 +12,7 @@ COUNCIL = {"01632 960999", "send@example.org", "01632 960998", "admissions@examp
 MENTIONS = {
     "Blue Badge": ["blue-badge"],
     "Breathing Room": ["young-carers"],
-    "Children’s disability team": ["disabled-children-team", "localoffer/short_breaks.py"],
+    "Children’s disability team": ["disabled-children-team", "localoffer/listings.py"],
     "Complaints": ["complaints"],
     "Education Otherwise": ["inclusion-team"],
     "First Steps Portage": ["early-years"],
@@ -30,7 +30,7 @@ MENTIONS = {
 def test_shared_contacts_and_pages_give_the_contact_details_of_their_listing():
     listings = [listing for path in FILES.glob("services/*.json") for listing in json.loads(path.read_text())]
     texts = {key: " ".join(details) for key, details in DETAILS.items()}
-    for name in ("starter.py", "translations.py", "localoffer/short_breaks.py"):
+    for name in ("starter.py", "translations.py", "localoffer/listings.py"):
         texts[name] = re.sub(r'email=".*?"', "", (FILES.parent / name).read_text())  # a page's author
     wrong = {}
     for key, text in texts.items():

@@ -2,7 +2,7 @@
 
 from django.db.models.signals import class_prepared
 
-from governance.models.delivery.action_statuses import AMBER, STATUSES, ActionStatus
+from governance.action_statuses import AMBER, STATUSES, ActionStatus
 
 STATUSES["paused"] = ActionStatus("Paused", AMBER, 45, "paused", "paused|on hold")
 
