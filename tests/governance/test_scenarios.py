@@ -315,6 +315,7 @@ def test_scenario_14_a_wrong_outcome_is_corrected_and_stays_struck_through(send_
         ),
     )
 
+    wrong.refresh_from_db()
     assert follow_up.for_decision(wrong).corrected_by == right
     assert (right.outcome, right.reasons) == (Outcome.APPROVED, "The clerk misheard.")
 

@@ -195,6 +195,7 @@ class TestRescission:
             first,
             second,
         ]
+        first.refresh_from_db()
         status = follow_up.for_decision(first)
         assert (status.rescinded_by, status.is_struck_through) == (second, True)
         assert any("SEND Board rescinded this decision on" in sentence for sentence in follow_up.describe(status))
@@ -326,6 +327,7 @@ class TestRescission:
         edition.refresh_from_db()
         assert edition.state == EditionState.DRAFTING
         assert approval_status.acceptances(submission.passage) == {}
+        first.refresh_from_db()
         assert follow_up.for_decision(first).rescinded_by == again
         assert todo.get_tasks(send_board.clerk) == []
 
@@ -336,6 +338,7 @@ class TestCorrection:
 
         right = revisit(send_board, wrong, CORRECTION, Outcome.REJECTED)
 
+        wrong.refresh_from_db()
         status = follow_up.for_decision(wrong)
         assert (status.corrected_by, status.is_struck_through) == (right, True)
         assert approval_status.acceptances(submission.passage) == {}
