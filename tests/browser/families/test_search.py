@@ -279,4 +279,4 @@ def test_whats_on_starts_on_the_first_screen(live_demonstration, open_page, has_
     page = open_page("phone", java_script_enabled=has_javascript)
     page.goto(live_demonstration + "/local-offer/whats-on/")
 
-    assert_on_first_screen(page, ".day .card a:visible, .day summary")
+    assert_on_first_screen(page, ".day .card a:visible, .day summary, .day .also-open a")
