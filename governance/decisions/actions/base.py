@@ -198,7 +198,8 @@ def validate_is_latest(last: Decision, replaces: Decision) -> list[str]:
         return []
     return [
         ErrorDetail(
-            f"This decision was corrected {format_moment(last.recorded_at)}: {last.get_outcome_display().lower()}.",
+            f"This decision was corrected {format_moment(last.recorded_at)}, and now says "
+            f"“{last.get_outcome_display()}”. Open the decision to read the new wording.",
             code="decision_re_recorded",
         )
     ]

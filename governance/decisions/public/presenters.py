@@ -122,7 +122,7 @@ class DecisionPage:
     def describe_next_step(self, route: Sequence[Step]) -> str:
         """Return a sentence on what happens next, or "" if the status notices already say."""
         if self.aftermath.is_draft:
-            return "This record must be confirmed as accurate before the decision can take effect."
+            return "This record must be confirmed as accurate before it takes effect."
         if sentence := _describe_route_progress(route):
             return sentence
         if self.aftermath.is_struck_through:
