@@ -94,6 +94,7 @@ EVERYDAY = (
     "tests/governance/plan/test_draft_plan.py",
     "tests/governance/plan/test_strategy.py",
     "tests/governance/approvals/prior_approvals/test_actions.py",
+    "tests/governance/decisions/public/test_csv.py",
     "tests/governance/decisions/public/test_decision_page.py",
     "tests/governance/decisions/public/test_embargo.py",
     "tests/governance/ui/public/test_small_counts.py",

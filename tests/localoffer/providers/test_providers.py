@@ -1738,5 +1738,3 @@ def test_editor_can_preview_and_restore_a_version(editor: Client, swimming: Serv
 
     swimming.refresh_from_db()
     assert swimming.description.startswith("Swimming for disabled children.")
-
-
