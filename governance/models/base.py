@@ -26,6 +26,10 @@ def _reject_write(model: type[models.Model], verb: str) -> NoReturn:
 class GovernedQuerySet(models.QuerySet):
     """A queryset that rejects every write that skips `save()`."""
 
+    def select_for_update(self, *args: Any, **options: Any) -> Self:
+        """Lock only this model's rows. PostgreSQL cannot lock an outer join, such as that to a decision's state."""
+        return super().select_for_update(*args, **options | {"of": ("self",)})
+
     def for_the_public(self) -> Self:
         """Return the same rows with withheld text replaced by notices."""
         queryset = self.all()

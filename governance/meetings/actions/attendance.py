@@ -200,7 +200,7 @@ def withdraw_interest(*, interest: Interest, reason: str, by: Person) -> Interes
     This fails if it would change who counts as present for a confirmed decision.
     """
     with chain.write_transaction():
-        interest = Interest.objects.select_for_update(of=("self",)).get(pk=interest.pk)
+        interest = Interest.objects.select_for_update().get(pk=interest.pk)
         raise_if_errors(validate_interest_withdrawal(interest=interest, by=by) + validate_reason(reason))
         meeting = interest.agenda_item.meeting
         confirmed = _confirmed_attendees(meeting)

@@ -278,7 +278,7 @@ def _has_reached_body(submission: Submission) -> bool:
 def make_decision_public(*, decision: Decision, reason: str, by: Person) -> Decision:
     """Make public a private decision taken between meetings, together with its text if that is private."""
     with chain.write_transaction():
-        decision = Decision.records.select_for_update(of=("self",)).get(pk=decision.pk)
+        decision = Decision.records.select_for_update().get(pk=decision.pk)
         raise_if_errors(validate_make_decision_public(decision=decision, by=by) + validate_reason(reason))
         if decision.submission and decision.submission.access in CLOSED:
             make_text_public(edition=decision.submission.passage.edition, reason=reason, by=by)

@@ -153,10 +153,6 @@ class DecisionQuerySet(GovernedQuerySet):
         queryset = queryset.filter(taken_in_private()).exclude(public_wording="")
         return queryset.select_related("body", "agenda_item__meeting__body", "confirmation").for_the_public()
 
-    def select_for_update(self, *args: Any, **options: Any) -> "DecisionQuerySet":
-        """Lock only the decision, because PostgreSQL cannot lock an outer join such as that to its state."""
-        return super().select_for_update(of=("self",))
-
 
 class RecordManager(models.Manager.from_queryset(DecisionQuerySet)):  # type: ignore[misc]
     def get_queryset(self) -> DecisionQuerySet:
