@@ -10,6 +10,7 @@ from django.core.exceptions import ValidationError
 from search.lib.analysis import plain
 from search.models import KnownPlace
 from signpost.inputs.exceptions import UnreadableInputError
+from signpost.tables.accents import warn_about_accents
 from signpost.tables.reader import Row, format_lines, open_table
 
 REQUIRED = ("name", "postcode")
@@ -50,6 +51,7 @@ def read_place_names(path: Path, *, say: Callable[[str], None] = lambda line: No
                 if heading and column not in COLUMNS
             ]
             places = [_read_row(row) for row in table]
+            accents = warn_about_accents(file)
     except OSError as error:
         raise ValidationError(f"Cannot read {path}: {error.strerror}.", code="unreadable") from error
     except UnreadableInputError as error:
@@ -64,7 +66,7 @@ def read_place_names(path: Path, *, say: Callable[[str], None] = lambda line: No
         raise ValidationError(errors)
     if not places:
         raise ValidationError(f"{path.name} has headings but no place names.", code="empty")
-    for warning in table.warnings:
+    for warning in (*table.warnings, *accents):
         say(warning)
     if ignored:
         say(f"Ignored columns in {path.name}: {', '.join(ignored)}.")

@@ -17,6 +17,17 @@ def test_names_are_tidied_and_ignored_columns_are_named(tmp_path):
     assert output == ["Ignored columns in places.csv: “Ward”."]
 
 
+def test_a_guessed_encoding_shows_its_accented_words(tmp_path):
+    path = tmp_path / "places.csv"
+    path.write_bytes("name,postcode\r\nSt Mary’s Green,CV1\r\n".encode("cp1252"))
+    output = []
+
+    read_place_names(path, say=output.append)
+
+    (warning,) = output
+    assert "Mary’s" in warning
+
+
 @pytest.mark.parametrize(
     ("text", "code"), [("name,postcode\n", "empty"), ("name,postcode,Name\nStoke,CV2,Ball Hill\n", "repeated_column")]
 )
