@@ -35,7 +35,7 @@ NOT_STATED = "not stated"
 
 
 class Status(models.TextChoices):
-    """What has happened to a record since it was made, with the label shown in lists."""
+    """A record's current status, with the label shown in lists."""
 
     CURRENT = "current", "current"
     # Recorded again, which is possible only before confirmation or for an imported decision.
@@ -514,7 +514,7 @@ class Decision(AppendOnly):
 
 
 class DecisionState(models.Model):
-    """What later rows have made of a decision's record. `decisions/actions/state.py` derives it, and nothing else writes it."""
+    """A decision's current version, status and date. Only `decisions/actions/state.py` writes it."""
 
     decision = models.OneToOneField(Decision, primary_key=True, on_delete=models.PROTECT, related_name="current")
     status = models.CharField(max_length=10, choices=Status)
