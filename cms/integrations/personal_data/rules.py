@@ -81,6 +81,7 @@ RULES = (
     Rule(
         Action.SKIP, "governance.PendingErasure.* governance.ErasedFile.*", "These last only until their erasure ends."
     ),
+    Rule(Action.SKIP, "governance.DecisionState.*", "It holds a status, and sentences that only code writes."),
     Rule(Action.SKIP, "search.Postcode.* search.KnownPlace.*", "These are public lists of places."),
     Rule(Action.SKIP, "sessions.*", "A session is encoded, and is deleted when it expires."),
     Rule(
