@@ -1,4 +1,4 @@
-"""Let a page tell the page cache when the time of day will change what it says."""
+"""Let a page or a cached function tell its cache when the time of day will change what it says."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -9,12 +9,17 @@ _time_left: ContextVar[list[timedelta] | None] = ContextVar("time_left", default
 
 
 def has_passed(moment: datetime, now: datetime) -> bool:
-    """Return whether `moment` has been reached. If not, the page being rendered is cached no longer than that."""
+    """Return whether `moment` has been reached. If not, whatever is being cached lasts only until then."""
     if moment <= now:
         return True
-    if (time_left := _time_left.get()) is not None:
-        time_left.append(moment - now)
+    expire_in(moment - now)
     return False
+
+
+def expire_in(duration: timedelta) -> None:
+    """Limit how long the result or page that is being worked out is cached for."""
+    if (time_left := _time_left.get()) is not None:
+        time_left.append(duration)
 
 
 @contextmanager

@@ -1,14 +1,16 @@
-"""Keep a function's results in memory until a table that it read changes."""
+"""Keep a function's results in memory until a table that it read changes, or the time of day changes them."""
 
 import time
 from collections.abc import Callable, Hashable, Mapping
 from dataclasses import dataclass
+from datetime import datetime
 from functools import wraps
 from typing import Any, ParamSpec, TypeVar
 
+from django.utils import timezone
 from django.utils.translation import get_language
 
-from signpost.caching import table_versions
+from signpost.caching import expiry, table_versions
 
 # The limit on how long a change made outside Signpost, such as in a database shell, goes unseen.
 MAX_AGE_SECONDS = 3600
@@ -23,8 +25,11 @@ class _Result:
     value: Any
     versions: dict[str, str | None]
     expires_at: float
+    changes_at: datetime | None
 
     def is_current(self, versions: Mapping[str, str]) -> bool:
+        if self.changes_at and self.changes_at <= timezone.now():
+            return False
         is_unchanged = list(map(versions.get, self.versions)) == list(self.versions.values())
         return is_unchanged and time.monotonic() <= self.expires_at
 
@@ -36,6 +41,7 @@ def cache_until_changed(function: Callable[P, R]) -> Callable[P, R]:
 
     - evaluate querysets inside the function, and never modify the result
     - pass the date as an argument, and never pass a visitor's text
+    - read the time of day inside the function, and compare it only through `expiry.has_passed`
     - read only by queries or through other functions cached this way, since no other dependency is noticed
     - return nothing that depends on who is reading, such as a governance row redacted for an officer, unless
       their rights are an argument
@@ -54,13 +60,17 @@ def cache_until_changed(function: Callable[P, R]) -> Callable[P, R]:
             for other_key, other in results.copy().items():
                 if not other.is_current(versions):
                     results.pop(other_key, None)
-            with table_versions.record_reads() as tables:
+            started = timezone.now()
+            with table_versions.record_reads() as tables, expiry.record_time_left() as time_left:
                 value = function(*args, **kwargs)
             if len(results) >= MAX_RESULTS:
                 results.clear()
             read = {table: versions.get(table) for table in tables}
-            result = results[key] = _Result(value, read, time.monotonic() + MAX_AGE_SECONDS)
+            changes_at = started + min(time_left) if time_left else None
+            result = results[key] = _Result(value, read, time.monotonic() + MAX_AGE_SECONDS, changes_at)
         tracker.add_reads(result.versions)
+        if result.changes_at:
+            expiry.expire_in(result.changes_at - timezone.now())
         shared: R = result.value
         return shared
 

@@ -2,6 +2,7 @@
 
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
+from datetime import UTC, datetime, timedelta
 
 import pytest
 from django.contrib.auth.models import Group
@@ -9,9 +10,10 @@ from django.contrib.sessions.backends.db import SessionStore
 from django.core.signals import request_finished, request_started
 from django.db import connection, transaction
 from django.test.utils import CaptureQueriesContext
+from django.utils import timezone
 from wagtail.models import Locale
 
-from signpost.caching import table_versions
+from signpost.caching import expiry, table_versions
 from signpost.caching.lookups import cache_until_changed
 
 pytestmark = pytest.mark.usefixtures("committed")
@@ -103,3 +105,27 @@ def test_a_request_checks_the_versions_once_and_sees_its_own_writes():
         assert group_count() == 1
     finally:
         request_finished.send(None)
+
+
+def test_a_result_lasts_until_a_time_that_it_compared_and_tells_its_callers(monkeypatch):
+    noon = datetime(2027, 1, 9, 12, tzinfo=UTC)
+
+    @cache_until_changed
+    def is_afternoon():
+        return expiry.has_passed(noon, timezone.now())
+
+    @cache_until_changed
+    def greetings():
+        return ["Good afternoon" if is_afternoon() else "Good morning"]
+
+    monkeypatch.setattr(timezone, "now", lambda: noon - timedelta(minutes=10))
+    assert not is_afternoon()
+    first = greetings()
+
+    monkeypatch.setattr(timezone, "now", lambda: noon - timedelta(minutes=1))
+    with expiry.record_time_left() as time_left:
+        assert greetings() is first
+    assert time_left == [timedelta(minutes=1)]
+
+    monkeypatch.setattr(timezone, "now", lambda: noon)
+    assert greetings() == ["Good afternoon"]
