@@ -10,7 +10,7 @@ from django.core.exceptions import ValidationError
 from search.lib.analysis import plain
 from search.models import KnownPlace
 from signpost.inputs.exceptions import UnreadableInputError
-from signpost.tables.accents import warn_about_accents
+from signpost.tables.accents import refuse_doubtful_encodings
 from signpost.tables.reader import Row, format_lines, open_table
 
 REQUIRED = ("name", "postcode")
@@ -40,7 +40,7 @@ def read_place_names(path: Path, *, say: Callable[[str], None] = lambda line: No
     Raises ValidationError with a message for each line that is wrong.
     """
     try:
-        with path.open("rb") as file, open_table(file, expected=REQUIRED) as table:
+        with refuse_doubtful_encodings(warn=say), path.open("rb") as file, open_table(file, expected=REQUIRED) as table:
             if missing := [column for column in REQUIRED if column not in table.columns]:
                 raise ValidationError(f"{path.name} has no “{missing[0]}” column.", code="missing_column")
             if repeated := [column for column in COLUMNS if column in table.repeated]:
@@ -51,7 +51,6 @@ def read_place_names(path: Path, *, say: Callable[[str], None] = lambda line: No
                 if heading and column not in COLUMNS
             ]
             places = [_read_row(row) for row in table]
-            accents = warn_about_accents(file)
     except OSError as error:
         raise ValidationError(f"Cannot read {path}: {error.strerror}.", code="unreadable") from error
     except UnreadableInputError as error:
@@ -66,7 +65,7 @@ def read_place_names(path: Path, *, say: Callable[[str], None] = lambda line: No
         raise ValidationError(errors)
     if not places:
         raise ValidationError(f"{path.name} has headings but no place names.", code="empty")
-    for warning in (*table.warnings, *accents):
+    for warning in table.warnings:
         say(warning)
     if ignored:
         say(f"Ignored columns in {path.name}: {', '.join(ignored)}.")

@@ -3,24 +3,12 @@
 from typing import Any
 
 from signpost.cli.base import QuickStartCommand
-from signpost.inputs.text import encoding_guessed
-from signpost.tables.accents import describe_accents
+from signpost.tables.accents import refuse_doubtful_encodings
 
 
 class ImportCommand(QuickStartCommand):
-    """Prints a few accented words from each file whose encoding was guessed, as a preview in the admin does."""
+    """Refuses a file whose encoding is in doubt, because a command has no preview in which to notice it."""
 
     def execute(self, *args: Any, **options: Any) -> Any:
-        # An importer may read a file more than once.
-        printed: set[str] = set()
-
-        def print_accents(text: str, **kwargs: Any) -> None:
-            for warning in set(describe_accents(text)) - printed:
-                printed.add(warning)
-                self.stderr.write(f"warning source: {warning}")
-
-        encoding_guessed.connect(print_accents)
-        try:
+        with refuse_doubtful_encodings(warn=lambda warning: self.stderr.write(f"warning source: {warning}")):
             return super().execute(*args, **options)
-        finally:
-            encoding_guessed.disconnect(print_accents)

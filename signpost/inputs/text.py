@@ -15,9 +15,9 @@ UNICODE = ("ascii", "utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be")
 WINDOWS = "cp1252"
 # Excel saves plain "CSV" in these, on Windows and on a Mac.
 EXCEL = (WINDOWS, "mac-roman")
-_SAVE_AS_UTF_8 = "Save it as UTF-8 text (“CSV UTF-8” in Excel) and try again"
+SAVE_AS_UTF_8 = "Save it as UTF-8 text (“CSV UTF-8” in Excel) and try again"
 
-# Sent with the `text` of a file that is not Unicode, so its accents may be wrong.
+# Sent with the `text` and `encoding` of a file that is not Unicode. A receiver can refuse it with LimitError.
 encoding_guessed = Signal()
 
 
@@ -40,12 +40,12 @@ def read_text(data: bytes) -> str:
         text = data.decode(encoding)
     except UnicodeDecodeError:
         raise LimitError(
-            f"has characters that cannot be read. Check that it is the right file. {_SAVE_AS_UTF_8}",
+            f"has characters that cannot be read. Check that it is the right file. {SAVE_AS_UTF_8}",
             code="bad_encoding",
         ) from None
     check_is_text(text)
     if encoding in EXCEL:
-        encoding_guessed.send(sender=None, text=text)
+        encoding_guessed.send(sender=None, text=text, encoding=encoding)
     return text
 
 
@@ -65,7 +65,7 @@ def check_is_text(text: str, first_line: int = 1) -> None:
     if "\0" in text:
         line = first_line + text.count("\n", 0, text.index("\0"))
         raise LimitError(
-            f"is not text at line {line}. Check that it is the right file. {_SAVE_AS_UTF_8}", code="not_text"
+            f"is not text at line {line}. Check that it is the right file. {SAVE_AS_UTF_8}", code="not_text"
         )
 
 

@@ -4,6 +4,7 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from search.areas.place_names import read_place_names
+from tests.errors import raises_code
 from tests.factories.workbooks import workbook
 
 
@@ -26,6 +27,14 @@ def test_a_guessed_encoding_shows_its_accented_words(tmp_path):
 
     (warning,) = output
     assert "Mary’s" in warning
+
+
+def test_a_doubtful_encoding_is_refused(tmp_path):
+    path = tmp_path / "places.csv"
+    path.write_bytes("name,postcode\r\nCafé Green,CV1\r\n".encode("cp850"))
+
+    with raises_code(ValidationError, "unreadable"):
+        read_place_names(path)
 
 
 @pytest.mark.parametrize(

@@ -58,7 +58,7 @@ MEETING_OWNERS: dict[MeetingState, str] = {
     MeetingState.INQUORATE: "the clerk records it as inquorate",
     MeetingState.POSTPONED: "the clerk sets a new date",
     MeetingState.CANCELLED: "the clerk cancels it",
-    MeetingState.DISCARDED: "the clerk discards it as added by accident, or merges it",
+    MeetingState.DISCARDED: "the clerk discards it as added by accident",
     MeetingState.REPORTED: "it is taken from a historical source or the body's own record",
 }
 

@@ -372,6 +372,26 @@ def test_command_prints_the_accented_words_of_a_guessed_encoding_once(tmp_path, 
     assert errors.getvalue().count("Café, £3") == times
 
 
+@pytest.mark.parametrize(
+    "data",
+    [
+        "Name,Cost\nCafé club,£3\n".encode("cp850"),
+        "Name,Cost\nMichał’s club,Free\n".encode("cp1250"),
+        "Name,Cost\nChildren’s café,Free\n".encode("mac-roman"),
+        "Name,Cost\nMon–Fri club,Free\n".encode() + "Pool,Children’s rate\n".encode("cp1252"),
+    ],
+    ids=["ms-dos", "polish", "mac", "mixed"],
+)
+def test_command_saves_nothing_if_the_encoding_is_in_doubt(tmp_path, data):
+    (tmp_path / "clubs.csv").write_bytes(data)
+
+    output, code = run("import_services", tmp_path / "clubs.csv")
+
+    assert code == 2
+    assert "CSV UTF-8" in output[-1]
+    assert not Service.objects.exists()
+
+
 def test_nul_in_a_cell_is_reported_with_its_line(tmp_path: Path) -> None:
     output, code = run("import_services", write_csv(tmp_path / "clubs.csv", "Name,Cost\nSun\0beams,£3\nMoonbeams,£4\n"))
 
