@@ -39,6 +39,7 @@ class SharedContactForm(StaffModelForm):
     class Meta:
         model = SharedContact
         fields = ["name", "phone", "hours", "crisis_contact", "email", "url", "address"]
+        help_texts = {"name": "Families can find this contact in search, even if no page shows it."}
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

@@ -122,6 +122,10 @@ def test_an_editor_adds_a_contact_that_reuses_a_crisis_number(editor):
         assert editor.get(reverse(f"contacts:{view}", args=[key])).status_code == 200
 
 
+def test_the_form_says_that_a_new_contact_is_public(editor):
+    assert "Families can find this contact in search" in editor.get(reverse("contacts:add")).text
+
+
 def test_a_moderator_cannot_change_contacts():
     signed_in("Moderator").post(FORM, {"send-team-name": "SEND team", "send-team-phone": PHONE})
 
