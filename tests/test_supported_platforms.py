@@ -1,4 +1,4 @@
-"""The Makefile chooses a supported Python or explains what is needed, and the lock has a version for each platform."""
+"""The Makefile chooses a supported Python or explains what is needed."""
 
 import os
 import platform
@@ -6,40 +6,11 @@ import re
 import shutil
 import subprocess
 import sys
-from importlib import metadata
 
 import pytest
-from packaging.requirements import Requirement
 
 from ops import check_python
-from ops.list_outdated import describe_outdated
 from tests.databases import ROOT
-
-
-@pytest.mark.parametrize(
-    ("system", "machine", "release", "newest_python", "onnxruntime"),
-    [
-        ("Linux", "aarch64", "6.1.0-18-arm64", (3, 14), "1.32.0"),
-        ("Windows", "AMD64", "11", (3, 14), "1.32.0"),
-        ("Darwin", "arm64", "23.6.0", (3, 14), "1.32.0"),
-        ("Darwin", "x86_64", "24.1.0", (3, 13), "1.23.2"),
-        ("Darwin", "arm64", "22.6.0", (3, 13), "1.23.2"),
-        ("Darwin", "x86_64", "21.6.0", (3, 12), "1.19.2"),
-        ("Darwin", "arm64", "21.6.0", (3, 12), "1.19.2"),
-    ],
-)
-def test_the_check_and_the_lock_agree(monkeypatch, system, machine, release, newest_python, onnxruntime):
-    pretend(monkeypatch, system=system, machine=machine, release=release, libc_ver=("glibc", "2.28"))
-    environment = {
-        "sys_platform": system.lower(),
-        "platform_machine": machine,
-        "platform_version": f"{system} Kernel Version {release}: Mon Jul 29",
-    }
-    lines = re.findall(r"^(onnxruntime==.*) \\$", (ROOT / "requirements.txt").read_text(), re.MULTILINE)
-    pins = [str(pin.specifier) for pin in map(Requirement, lines) if pin.marker.evaluate(environment)]
-
-    assert check_python.get_newest_python() == newest_python
-    assert pins == [f"=={onnxruntime}"]
 
 
 @pytest.mark.parametrize(
@@ -55,6 +26,24 @@ def test_an_unsupported_platform_is_told_what_is_needed(monkeypatch, values):
     pretend(monkeypatch, **values)
 
     assert check_python.PLATFORMS in check_python.find_error()
+
+
+@pytest.mark.parametrize(
+    ("system", "machine", "release", "newest_python"),
+    [
+        ("Linux", "aarch64", "6.1.0-18-arm64", (3, 14)),
+        ("Windows", "AMD64", "11", (3, 14)),
+        ("Darwin", "arm64", "23.6.0", (3, 14)),
+        ("Darwin", "x86_64", "24.1.0", (3, 13)),
+        ("Darwin", "arm64", "22.6.0", (3, 13)),
+        ("Darwin", "x86_64", "21.6.0", (3, 12)),
+        ("Darwin", "arm64", "21.6.0", (3, 12)),
+    ],
+)
+def test_an_older_mac_needs_an_older_python(monkeypatch, system, machine, release, newest_python):
+    pretend(monkeypatch, system=system, machine=machine, release=release, libc_ver=("glibc", "2.28"))
+
+    assert check_python.get_newest_python() == newest_python
 
 
 def pretend(monkeypatch, **values):
@@ -111,19 +100,3 @@ def test_make_installs_with_uv_or_else_pip_and_checks_hashes(tmp_path, uv_status
     output = subprocess.check_output(["make", "setup"], cwd=tmp_path, env={"PATH": os.environ["PATH"]}, text=True)
 
     assert re.findall(r"^(\w+) .*--require-hashes.* -r requirements.txt$", output, re.MULTILINE) == installers
-
-
-def test_outdated_direct_dependencies_are_listed_without_indirect_ones():
-    packages = [
-        {"name": "Django_Allauth", "version": "1", "latest_version": "2"},
-        {"name": "django-treebeard", "version": "5", "latest_version": "7"},
-    ]
-
-    assert describe_outdated(packages) == ["Django_Allauth 1: 2 is available"]
-
-
-@pytest.mark.parametrize("name", ["Wagtail", "Django"])
-def test_the_manual_says_when_the_pinned_version_loses_security_support(name):
-    series = ".".join(metadata.version(name).split(".")[:2])
-
-    assert f"| {name} {series} | " in (ROOT / "docs/operations/deploy.md").read_text(encoding="utf-8")

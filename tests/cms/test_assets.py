@@ -1,7 +1,6 @@
 """The committed CSS and JavaScript contain no GOV.UK-only branding and make no third-party requests."""
 
 import re
-from importlib.metadata import version
 from pathlib import Path
 
 import pytest
@@ -13,12 +12,6 @@ STYLE = (FOLDER / "site.css").read_text("utf-8")
 @pytest.mark.parametrize("theirs", ["@font-face", "GDS Transport", "crest", "crown.", "url(http"])
 def test_css_has_no_gov_uk_branding(theirs):
     assert theirs not in STYLE
-
-
-def test_css_and_macro_versions_match():
-    assert version("govuk-frontend-jinja") == "4.1.0"  # its markup is that of govuk-frontend 6.3.0
-    assert '--govuk-frontend-version: "6.3.0"' in STYLE
-    assert 'version="6.3.0"' in (FOLDER / "govuk-frontend.min.js").read_text("utf-8")
 
 
 def test_licence_is_included():

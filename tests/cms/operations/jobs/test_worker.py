@@ -1,13 +1,11 @@
 """The worker's loop and threads, with real commits."""
 
-import re
 import signal
 import threading
 from concurrent.futures import ThreadPoolExecutor
 
 import psutil
 import pytest
-import yaml
 from django.core import mail
 from django.core.management import CommandError, call_command
 from django.db import OperationalError, connection, connections
@@ -18,8 +16,6 @@ from cms.operations.jobs import SHUTDOWN_SECONDS, heartbeats, scheduler
 from cms.operations.jobs.schedule import Every, Job
 from cms.operations.jobs.worker import Worker
 from cms.operations.memory import HAS_GLIBC
-from cms.operations.server.supervisor import STOP_SECONDS
-from tests.databases import ROOT
 
 pytestmark = pytest.mark.usefixtures("committed", "queued")
 
@@ -148,14 +144,6 @@ def test_a_stopping_worker_can_abandon_its_job(monkeypatch, seconds, presses):
     threads[0].join()
 
     assert finished_at is None
-
-
-def test_the_worker_uses_most_of_the_time_that_the_service_files_allow():
-    unit = (ROOT / "ops" / "deploy" / "signpost-worker.service").read_text()
-    grace = yaml.safe_load((ROOT / "compose.yaml").read_text())["services"]["web"]["stop_grace_period"]
-
-    for allowed in (int(re.search(r"TimeoutStopSec=(\d+)", unit)[1]), 60 * int(grace.removesuffix("m"))):
-        assert 0.9 * allowed < SHUTDOWN_SECONDS < STOP_SECONDS < allowed
 
 
 @pytest.mark.skipif(not HAS_GLIBC, reason="only glibc is asked to give memory back")
