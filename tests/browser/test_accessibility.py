@@ -59,7 +59,9 @@ def test_the_menu_is_a_plain_list_without_javascript(live_demonstration, open_pa
     page.goto(live_demonstration + "/")
 
     expect(page.get_by_role("link", name="Strategies and decisions")).to_be_visible()
-    expect(page.get_by_role("button", name="Menu")).to_be_hidden()
+    button = page.locator("button", has_text="Menu")
+    expect(button).to_have_count(1)
+    expect(button).to_be_hidden()
 
 
 def test_a_family_searches_from_the_first_page_without_javascript(live_demonstration, open_page):

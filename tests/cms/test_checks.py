@@ -35,9 +35,9 @@ def keep_connection_open(monkeypatch):
     monkeypatch.setattr("cms.checks.connections.close_all", lambda: None)
 
 
-def start() -> None:
-    """Load the WSGI module, as a web server does at start-up."""
-    runpy.run_path(find_spec("cms.wsgi").origin)
+def start() -> object:
+    """Load the WSGI module, as a web server does at start-up, and return its application."""
+    return runpy.run_path(find_spec("cms.wsgi").origin)["application"]
 
 
 def test_first_launch_requires_confirmed_crisis_contacts(settings, django_user_model):
@@ -140,7 +140,7 @@ def test_set_up_reports_launch_blockers(settings, monkeypatch, capsys):
 
 
 def test_site_without_https_always_starts():
-    start()
+    assert callable(start())
 
 
 @pytest.fixture

@@ -149,6 +149,7 @@ def test_needs_use_plain_names(client, home, settings, tmp_path):
     assert "Body, eyes and ears" in html
     assert "Speech and language" in html
     for official in ("Sensory and physical", "Speech, language and communication", "Cognition and learning"):
+        assert Term.objects.filter(name=official).exists()
         assert official not in html
 
 

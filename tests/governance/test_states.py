@@ -103,6 +103,7 @@ def test_the_diagram_does_not_let_the_lead_officer_reopen_an_ended_edition(send_
         submit.return_to_draft(edition=edition, reason="Try again.", by=send_board.lead)
 
     arrows = read_edition_arrows()
+    assert "lead officer" in arrows["in_governance", "drafting"]
     assert "lead officer" not in arrows[edition.state, "drafting"]
     assert "lead officer" not in arrows[edition.state, "in_governance"]
     assert f"{edition.state} --> [*]" in state_diagrams.render_diagrams()["An edition"]

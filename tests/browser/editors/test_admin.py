@@ -219,4 +219,4 @@ def test_keyboard_login_tabs_straight_to_password(live_demonstration, desktop, a
     desktop.keyboard.type(PASSWORD)
     desktop.keyboard.press("Enter")
 
-    desktop.wait_for_url("**/admin/")
+    expect(desktop).to_have_url(live_demonstration + "/admin/")

@@ -183,22 +183,26 @@ def test_crisis_contacts_are_visible_without_scrolling(live_demonstration, phone
 
 def test_printed_listing_has_phone_and_address(live_demonstration, desktop):
     desktop.goto(live_demonstration + LISTING)
+    feedback = desktop.get_by_text("Is something wrong or missing?")
+    expect(feedback).to_be_visible()
     desktop.emulate_media(media="print")
 
     expect(desktop.get_by_text("01632 960101").first).to_be_visible()
     expect(desktop.get_by_text("12 Quillbrook Street")).to_be_visible()
-    expect(desktop.get_by_text("Is something wrong or missing?")).to_be_hidden()
+    expect(feedback).to_be_hidden()
 
 
 def test_printed_results_have_phone_numbers_and_no_filters(live_demonstration, desktop):
     desktop.goto(f"{live_demonstration}/local-offer/search/?q=quiet+swim+hoist")
     number = desktop.locator(".card").first.get_by_text("Call 01632 960101")
     expect(number).to_be_hidden()
+    filters = desktop.get_by_role("heading", name="Filters")
+    expect(filters).to_be_visible()
 
     desktop.emulate_media(media="print")
 
     expect(number).to_be_visible()
-    expect(desktop.get_by_role("heading", name="Filters")).to_be_hidden()
+    expect(filters).to_be_hidden()
 
 
 def test_collapsed_content_is_expanded_in_print(live_demonstration, desktop):

@@ -43,6 +43,7 @@ WRITES = ("post", "put", "patch", "delete")
 # Views treat the other methods the same for every role and state, so they are tried only once, by a writer.
 METHODS_BY_CASE = {("Editor", EditionState.DRAFTING): ("get", *WRITES)}
 METHODS = ("get", "head", "options", *WRITES)
+GOVERNANCE_ENTRIES = ("/admin/governance/", "Audit trail", "Meetings", "Committees and boards")
 
 
 def edition_in(state: EditionState) -> Edition:
@@ -180,10 +181,16 @@ def test_an_editor_sees_nothing_of_the_governance_section(demonstration):
 def test_no_page_of_an_editor_leads_to_the_governance_section(demonstration, url):
     text = signed_in("editor").get(url).content.decode()
 
-    assert "/admin/governance/" not in text
     assert "/admin/reports/workflow" not in text
-    for named in ("Audit trail", "Meetings", "Committees and boards"):
+    for named in GOVERNANCE_ENTRIES:
         assert named not in text
+
+
+def test_a_clerk_is_led_to_the_governance_section(demonstration):
+    text = signed_in("clerk").get("/admin/more/").text
+
+    for named in GOVERNANCE_ENTRIES:
+        assert named in text
 
 
 def test_the_workflow_reports_lead_to_the_tracker(demonstration):
@@ -304,6 +311,7 @@ def test_member_sees_only_their_own_bodys_papers(demonstration):
 
     assert "SEND and AP Partnership Board" in html
     assert "Health and Wellbeing Board" not in html
+    assert "Health and Wellbeing Board" in signed_in("hwb-chair").get("/admin/governance/your-papers/").text
     assert "/admin/governance/your-papers/" in signed_in("member").get("/admin/").content.decode()
 
 

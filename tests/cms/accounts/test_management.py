@@ -4,6 +4,7 @@ import re
 
 import pytest
 from allauth.mfa.models import Authenticator
+from bs4 import BeautifulSoup
 from django.core import mail
 from django.test import Client
 from django.urls import reverse
@@ -106,11 +107,11 @@ def test_emails_name_the_site_url_and_not_the_requests_host(admin, chair, settin
     assert all(link.startswith("https://send.example.org/") for link in re.findall(r"http\S+/account/", message.body))
 
 
-def test_account_pages_use_consistent_wording(admin):
+def test_the_form_for_a_new_user_is_called_an_invitation(admin):
     client = sign_in(admin)
 
-    assert "New: User" not in client.get(reverse("wagtailusers_users:add")).text
-    assert "e-mail" not in client.get(reverse("account_email")).text
+    page = BeautifulSoup(client.get(reverse("wagtailusers_users:add")).text, "lxml")
+    assert page.select(".w-breadcrumbs li")[-1].text.strip() == "Invite a user"
 
 
 def test_an_invitation_offers_single_sign_on_first(admin, settings):

@@ -197,7 +197,7 @@ def test_recover_account(chair):
     call_command("recover_account", chair.email, "--password", "--second-factor")
 
     assert told() == [OFFICER]
-    assert "/password/reset/" not in notices()[0].body
+    assert reverse("account_reset_password") not in notices()[0].body
     assert [entry.actor for entry in timeline.entries(kind="accounts")] == ["command:recover_account"] * 2
 
 

@@ -89,7 +89,7 @@ def test_last_factor_cannot_be_removed(verified):
     verified.post("/account/2fa/totp/deactivate/")
 
     assert Authenticator.objects.filter(type="totp").exists()
-    assert "Remove app" not in verified.get("/account/2fa/").text
+    assert reverse("mfa_deactivate_totp") not in verified.get("/account/2fa/").text
 
 
 def test_lost_phone_is_replaced_after_signing_in_with_a_recovery_code(verified):

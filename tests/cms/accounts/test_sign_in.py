@@ -201,6 +201,7 @@ def test_wagtail_account_page_links_to_two_factor_and_has_no_email_field(client,
     text = client.get("/admin/account/").content.decode()
 
     assert reverse("mfa_index") in text
+    assert 'name="name_email-first_name"' in text
     assert 'name="name_email-email"' not in text
 
 

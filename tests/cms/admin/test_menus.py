@@ -130,7 +130,7 @@ def test_an_editor_finds_imports_in_the_sidebar_and_rare_screens_under_more_or_s
         "Test queries",
         "Promoted results",
     ]
-    assert "Settings > Directory settings > Webhooks" not in links
+    assert reverse("webhooks:index") not in links.values()
     assert len(list_under(links, "Settings > Directory settings")) == 6
     assert len(list_under(links, "Settings > Local Offer settings")) == 3
     assert "Settings > Local Offer settings > Import old website" in links

@@ -11,6 +11,7 @@ from django.forms import modelform_factory
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
+from wagtail.admin.views.home import UserObjectsInWorkflowModerationPanel, WorkflowObjectsToModeratePanel
 from wagtail.models import Page, Site
 
 from cms.models import HomePage, SiteSettings, StandardPage, StrategiesPage, User
@@ -78,9 +79,10 @@ def test_only_someone_else_approves_and_they_cannot_change_the_text(page, author
 
 
 def read_tasks(client):
-    home = BeautifulSoup(client.get("/admin/").text, "lxml")
-    assert "Awaiting your review" not in home.text
-    assert "in a workflow" not in home.text
+    response = client.get("/admin/")
+    panels = {type(panel) for panel in response.context["panels"]}
+    assert panels.isdisjoint({UserObjectsInWorkflowModerationPanel, WorkflowObjectsToModeratePanel})
+    home = BeautifulSoup(response.text, "lxml")
     return " ".join(tasks.text for tasks in home.select(".home-tasks"))
 
 

@@ -178,6 +178,7 @@ class TestAdministrator:
         assert client.get("/admin/").status_code == 200
         assert User.objects.get().is_superuser
         assert "no longer works" in type(client)().get(link, follow=True).text
+        assert "/key/" in link
         assert "/key/" not in set_up("--admin-email", "ada@example.org")
 
     @pytest.mark.parametrize("address", ["editor@example.org", "new@example.org", "not an address"])

@@ -85,7 +85,8 @@ def test_an_empty_page_is_not_offered(db):
     offered = {document.title for document in build_documents()}
 
     assert "You said, we did" in offered
-    assert offered.isdisjoint({"Waiting times", "What’s on", "Scorecard: is it getting better?", "Annual reports"})
+    left_out = {built_in.title for built_in in PAGES} - offered
+    assert left_out >= {"Waiting times", "What’s on", "Scorecard: is it getting better?", "Annual reports"}
 
 
 def test_the_job_adds_a_page_that_gains_content(client, council):
@@ -100,6 +101,7 @@ def test_the_job_adds_a_page_that_gains_content(client, council):
 
 def test_the_job_removes_a_page_that_loses_its_content(client, council):
     sync_search_index()
+    assert "Waiting times" in titles(page(client, q="waiting times"))
     Service.objects.update(status="inactive")
 
     sync_search_index()

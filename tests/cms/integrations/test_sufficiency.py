@@ -82,6 +82,7 @@ def test_editor_reads_the_report_but_cannot_record():
 
 def test_pressing_the_button_twice_adds_one_dated_reading():
     officer = officers.signed_in(approval_rounds.boards().lead)
+    assert "Add reading" in officer.get(REPORT).text
     form = form_of(officer, REPORT)
     del form[TICKET_FIELD]  # so that both requests reach the view, as from two tabs
 

@@ -35,6 +35,7 @@ DETAILS = {
         "retention": "We keep comments for 2 years.",
     },
 }
+CLAIMS = ("compliant", "tested", "prepared on", "We will", "committed", "lawful basis", "run by")
 
 
 def get_problem(slug):
@@ -61,14 +62,16 @@ def old_page(home):
 def test_blank_settings_claim_nothing(client):
     text = " ".join(read(client, slug) for slug in LEGAL_SLUGS)
 
-    for claim in ("compliant", "tested", "prepared on", "We will", "committed", "lawful basis", "run by", "None", "["):
+    for claim in (*CLAIMS, "None", "["):
         assert claim not in text
     assert "Enforcement procedure" in text
     assert "right to complain to us" in text
     assert all(map(get_problem, SETTINGS_BY_SLUG))
 
 
-def test_an_editor_fills_in_both_pages(client):
+def test_an_editor_fills_in_both_pages(client, site_settings):
+    site_settings.council_name = "Avonford Council"
+    site_settings.save()
     client.force_login(make_user("editor", "Editor"))
     read(client, "privacy")
 
@@ -81,6 +84,7 @@ def test_an_editor_fills_in_both_pages(client):
         assert phrase in statement
     notice = read(client, "privacy")
     assert all(value in notice for value in DETAILS["privacy"].values())
+    assert [claim for claim in CLAIMS if claim not in statement + notice] == []
     assert not any(map(get_problem, SETTINGS_BY_SLUG))
 
 

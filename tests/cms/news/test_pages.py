@@ -132,6 +132,7 @@ def test_links_are_shown_only_while_their_pages_are_public(client):
     guide = add_guide("Benefits")
     item = add_news(listing=add_listing("Otters"), guide=guide, consultation=Consultation.objects.get())
     assert read_titles(client, item.url, ".described-links__link") == ["Otters", "Benefits", "Consultation: Parks"]
+    assert "Find out more" in client.get(item.url).text
 
     Service.objects.update(status=Status.INACTIVE)
     guide.unpublish()
@@ -146,7 +147,7 @@ def test_the_mailing_list_is_linked_once_it_is_set(client, site_settings):
     site_settings.mailing_list_url = "https://example.org/sign-up"
     site_settings.save()
 
-    assert page(client, "/latest-news/").select('main a[href="https://example.org/sign-up"]')
+    assert "by email" in page(client, "/latest-news/").select_one('main a[href="https://example.org/sign-up"]').text
     assert page(client, "/").select('footer a[href="https://example.org/sign-up"]')
 
 

@@ -59,6 +59,7 @@ def test_the_report_has_earlier_decisions_implications_and_appendices(cast, edit
     assert "Finance: Within budget (Signed off by the Treasurer" in text
     assert "Attachment 1: plan" in text
     assert "Audit trail: Check" in text
+    assert "Earlier decisions" in text
     assert "Earlier decisions" not in download(cast, submission=decision.submission)
 
 
@@ -94,7 +95,7 @@ def test_a_corrected_decision_is_listed_once_with_its_conditions(cast, edition):
 
     assert f"{wrong.date_text}: Approved with conditions. Corrected on" in text
     assert "Condition 1 (not met): That the finance officer agrees" in text
-    assert "Referred back" not in text
+    assert Outcome.REFERRED_BACK.label not in text
 
 
 def test_redacted_text_is_left_out_even_for_the_lead(cast, edition, monitoring):

@@ -66,6 +66,7 @@ def task_urls(person):
 
 def test_two_corrections_leave_the_approval_as_it_was(client, send_board, edition, approved):
     register = client.get("/decisions.json").json()
+    assert "Approved version" in repr(edition_export.for_officer(edition))
     for text in ("Every child is heard!", "Every child is heard?"):
         correction = send(send_board, edition, text)
         assert text not in client.get(edition.get_absolute_url()).text

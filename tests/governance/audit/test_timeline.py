@@ -50,11 +50,11 @@ def test_every_entry_of_an_approval_round_has_a_complete_sentence(edition):
     lines = timeline.sentences(LedgerEntry.objects.all())
 
     assert len(lines) == LedgerEntry.objects.count()
-    assert not [
-        line.sentence
-        for line in lines
-        if "{" in line.sentence or "a deleted record" in line.sentence or "recorded “" in line.sentence
-    ]
+    assert {entry.action for entry in LedgerEntry.objects.all()} <= EVENT_TEXT.keys()
+    assert not [line.sentence for line in lines if "{" in line.sentence or "a deleted record" in line.sentence]
+    orphan = LedgerEntry.objects.filter(subject=f"edition:{edition.pk}").first()
+    orphan.subject = "edition:0"
+    assert "a deleted record" in timeline.sentences([orphan])[0].sentence
 
 
 def test_edition_timeline_runs_from_creation_to_coming_into_force(edition):

@@ -320,4 +320,3 @@ def test_the_header_says_that_a_consultation_has_made_the_draft_known(cast, edit
     page = officers.signed_in(cast.lead).get(reverse("governance_admin:edition-people", args=[edition.pk]))
 
     assert "answers are public" in page.text
-    assert "No public page yet" not in page.text

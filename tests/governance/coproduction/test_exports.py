@@ -21,6 +21,7 @@ from signpost.exports.outline import as_text
 from tests.governance.coproduction.consultations.support import CLINICIAN, circulate
 from tests.governance.privacy.support import erase_row
 from tests.governance.support import approval_rounds, officers
+from tests.wording import NOT_COUNTED
 
 pytestmark = pytest.mark.django_db
 
@@ -91,7 +92,7 @@ def test_the_report_says_who_commented_and_what_came_of_it(cast, edition):
     assert f"What changed:\n- People raised the wait. (Reviewers of the draft): {CHANGED} (section: Waiting)" in text
     assert f"What was declined:\n- People raised the bus. (Reviewers of the draft): {DECLINED}" in text
     assert "1 comment was answered privately." in text
-    for hidden in ("Not counted", "A first summary", PRIVATE, CLINICIAN.name, *SAID.values()):
+    for hidden in (NOT_COUNTED, "A first summary", PRIVATE, CLINICIAN.name, *SAID.values()):
         assert hidden not in text
 
 

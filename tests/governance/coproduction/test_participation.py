@@ -17,6 +17,7 @@ from governance.meetings.exports.formatting import tabulate_engagements
 from governance.models import StakeholderGroup
 from tests.errors import raises_code
 from tests.governance.support import officers
+from tests.wording import NOT_COUNTED
 
 HELD_ON = date(2025, 3, 11)
 DETAILS = {"held_on": HELD_ON, "organisations": "NHS", "shared_priorities": "Early help"}
@@ -53,11 +54,11 @@ def test_the_workshop_form_records_groups_without_inventing_a_number(cast, clien
 
     assert "<dd>Families; Health</dd>" in page.text
     table = tabulate_engagements(selectors.get_record(edition).engagements)
-    assert table.rows[0] == ("11 March 2025", "Families", "Workshop", "Not counted")
+    assert table.rows[0] == ("11 March 2025", "Families", "Workshop", NOT_COUNTED)
     submit.submit_edition(edition=edition, route=route, engagement_reason="No time.", by=cast.lead)
     public = client.get(reverse("you-said-we-did")).text
-    assert "Not counted" in public
-    assert "Total:" not in public
+    assert NOT_COUNTED in public
+    assert not selectors.get_record(edition).number_reached
 
 
 def test_a_workshop_publishes_nothing_while_the_document_has_no_public_page(cast, client, edition, route, complete):

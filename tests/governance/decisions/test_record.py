@@ -47,6 +47,8 @@ from tests.factories.governance import person as making_person
 from tests.factories.governance import route as along
 from tests.governance.support.rejections import assert_rejected
 
+NOT_BINDING = "This is a partnership decision"
+
 
 @pytest.fixture(scope="module")
 def module_data(submitted_edition_data):
@@ -237,7 +239,7 @@ def test_inquorate_meeting_cannot_agree_recommendation(client, db):
     page = client.get(decision.get_absolute_url()).content.decode()
     assert "Noted for information. No decision was taken." in page
     assert "What was noted" in page
-    assert "This is a partnership decision" not in page
+    assert NOT_BINDING not in page
 
 
 def test_rejected_motion_is_headed_as_proposal(client, send_board):
@@ -246,10 +248,18 @@ def test_rejected_motion_is_headed_as_proposal(client, send_board):
     page = client.get(decision.get_absolute_url()).content.decode()
     assert "What was proposed" in page
     assert "What was decided" not in page
-    assert "This is a partnership decision" not in page
+    assert NOT_BINDING not in page
     meeting = decision.agenda_item.meeting
     assert "REJECTED: That it be granted." in making.read_minutes(meeting)
     assert "(rejected). What was proposed" in making.plain_draft_minutes(send_board, meeting).text
+
+
+def test_approved_motion_is_headed_as_a_decision_that_binds_nobody(client, send_board):
+    decision = record(send_board, on_the_agenda(send_board), Outcome.APPROVED, wording="That it be granted.")
+
+    page = client.get(decision.get_absolute_url()).text
+    assert "What was decided" in page
+    assert NOT_BINDING in page
 
 
 def test_altered_attachment_blocks_recording(send_board, item, submission):

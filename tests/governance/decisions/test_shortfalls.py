@@ -17,11 +17,13 @@ from governance.documents.actions import implications
 from governance.meetings.actions import agenda, papers, private_session, schedule, status
 from governance.meetings.exports.decision_notice import notice
 from governance.meetings.minutes.exports.minutes import minutes
+from governance.meetings.minutes.exports.minutes_record import SHORTFALL_LABEL
 from governance.models import Access, Decision, ErasureRequest, LegalKind, Terms, Withholding
 from governance.privacy.actions import erase
 from tests.factories import governance as making
 from tests.governance.decisions.support import NO_PAPERS_SHORTFALL, URGENCY_REASON, decision_form
 from tests.governance.support import officers
+from tests.wording import USUAL_PROCEDURE
 
 pytestmark = pytest.mark.django_db
 
@@ -61,7 +63,7 @@ def test_papers_published_in_time_need_no_reason(send_board, edition, submission
     assert "shortfall_reason" not in decision_form(item).fields
     decision = making.record(send_board, item)
     assert decision.shortfalls == []
-    assert "usual procedure" not in officers.words(client.get(decision.get_absolute_url()))
+    assert USUAL_PROCEDURE not in officers.words(client.get(decision.get_absolute_url()))
 
 
 def test_late_papers_are_a_shortfall_and_the_form_suggests_the_reason_already_given(send_board, submission):
@@ -112,7 +114,7 @@ def test_the_confirmation_link_shows_the_shortfall(client, django_capture_on_com
 
     response = client.post(reverse("governance:decision-confirm", args=[link.pk]), {"code": code})
 
-    assert f"{NO_PAPERS_SHORTFALL} Reason given: {URGENCY_REASON}" in officers.words(response)
+    assert f"{SHORTFALL_LABEL} {NO_PAPERS_SHORTFALL} Reason given: {URGENCY_REASON}" in officers.words(response)
 
 
 @pytest.mark.slow

@@ -159,7 +159,7 @@ def test_a_chair_is_told_of_a_correction_that_they_did_not_ask_for(case):
         page = officers.text(case.open(email=email))
         assert "Corrected" in page
         assert "Approved" in page
-        assert "Rejected" not in page
+        assert Outcome.REJECTED.label not in page
     case.open(confirm=right.pk)
     assert not Decision.records.unconfirmed().exists()
 
@@ -207,7 +207,8 @@ def test_an_exempt_item_is_not_named_in_the_email(case):
     case.ask(decision)
 
     [email] = case.emails(case.board.chair)
-    assert not re.search("Short breaks|approved", email.subject + email.body)
+    for private in (TITLES[0], Outcome.APPROVED.label.lower()):
+        assert private not in email.subject + email.body
 
 
 signed_in_chair = pytest.mark.parametrize("case", ["chair"], indirect=True)

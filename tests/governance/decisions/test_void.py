@@ -46,7 +46,7 @@ from tests.factories.governance import (
     submit,
     write,
 )
-from tests.governance.decisions.support import VOID_REASON, record_chairs_action
+from tests.governance.decisions.support import VOID_REASON, decision_form, record_chairs_action
 from tests.governance.support import officers
 from tests.governance.support.public_pages import crawl, history_url, text_at, urls_containing
 from tests.governance.support.rejections import assert_rejected
@@ -152,7 +152,7 @@ def test_public_outputs_show_decision_as_void(client, send_board, submission):
     assert "Strategy 2026: not decided by the SEND Board" in page
     assert delegated.VOID_WORDING in page
     assert VOID_REASON in page
-    assert "Chair’s action" not in page
+    assert Basis.CHAIRS_ACTION.label not in page
     register = officers.text(client.get(f"/decisions/?year={timezone.localdate().year}"))
     assert "entered by mistake" in register
     assert "0 decisions" in register
@@ -474,6 +474,7 @@ class TestAfterConfirmation:
     @pytest.mark.parametrize("kind", [Decision.Kind.CORRECTION, Decision.Kind.RESCISSION])
     def test_void_cannot_be_corrected_or_rescinded(self, send_board, kind):
         mistake = settle(send_board, void(send_board, record_chairs_action(send_board)))
+        valid = settle(send_board, record_chairs_action(send_board))
         listed = item(send_board)
 
         errors = recording_errors(
@@ -481,9 +482,7 @@ class TestAfterConfirmation:
         )
 
         assert "already_void" in error_codes(errors)
-        clerk = officers.signed_in(send_board.clerk, role="Governance officer")
-        page = officers.text(clerk.get(reverse("governance_admin:meeting", args=[listed.meeting_id])))
-        assert "being rescinded, corrected or reconsidered" not in page
+        assert list(decision_form(listed).fields["concerns"].queryset) == [valid]
 
     def test_meeting_decision_cannot_be_voided(self, send_board):
         first = settle(send_board, record(send_board, item(send_board)))

@@ -61,6 +61,7 @@ def test_ratings_that_went_down_or_up_are_in_the_report_and_on_the_page(client, 
     for text in (read_report(), officers.words(client.get(second.get_absolute_url()))):
         assert "Ratings since “sef 2090”: 1 down and 0 up." in text
         assert "Down from “Strength” to “Area for improvement”" in text
+    assert "Changes to our ratings" in client.get(second.get_absolute_url()).text
     assert "Changes to our ratings" not in client.get(sef.get_absolute_url()).text
 
     third = start_edition(cast, sef.document, "2092")
@@ -75,6 +76,7 @@ def test_published_papers_keep_their_findings_unless_redacted(cast, draft_jsna, 
     approval_rounds.submit(cast, draft_jsna)
     paper = publish_papers(cast)
     published = read_report()
+    assert "Key findings" in published
     assert "Demand is rising" in published
     assert "It rose by a tenth." in published
 

@@ -52,6 +52,7 @@ from tests.factories.governance import record_decision
 from tests.governance.support import todo
 from tests.governance.support.public_pages import history_url
 from tests.governance.support.rejections import assert_rejected
+from tests.wording import IN_DEVELOPMENT
 
 pytestmark = pytest.mark.django_db
 
@@ -637,7 +638,7 @@ def test_draft_referred_back_in_private_is_not_listed(client, committee):
     submit_in_private(committee, edition)
     making.decide(committee, edition, Outcome.REFERRED_BACK, public_wording="Referred back.")
 
-    assert "In development" not in client.get("/strategies/").text
+    assert IN_DEVELOPMENT not in client.get("/strategies/").text
 
 
 def test_private_submission_is_never_public(client, committee, tmp_path):

@@ -7,6 +7,7 @@ from bs4 import BeautifulSoup
 from django.utils import timezone
 
 from cms.launch.demo.dates import as_of
+from governance.action_statuses import STATUSES
 from governance.indicators.actions import save_indicator
 from governance.models import Decision, Indicator, PlanYear, ReportingRound
 from governance.plan.actions import amendments, content, progress, years
@@ -83,7 +84,7 @@ def test_only_complete_actions_fill_a_bar(client, read, plan, second):
     page = read(plan.year)
     assert "Adulthood 2 actions to complete 1 on track 1 with no update yet" in page
     assert "plan-bar" not in client.get("/plan/").text
-    assert "Green: on track" not in page
+    assert STATUSES["green"].label not in page
 
     report(second, "complete")
     bars = BeautifulSoup(client.get("/plan/").text, "html.parser").select(".plan-bar rect")

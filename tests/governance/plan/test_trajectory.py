@@ -11,6 +11,7 @@ from governance.models import Measure, PlanYear
 from governance.plan.measures import build_trajectory
 
 PLAN = PlanYear(first_day=date(2021, 1, 1), last_day=date(2022, 12, 31))
+ALREADY_MET = "already met"
 
 
 def trajectory(baseline=100, interim=200, target=220, direction="higher"):
@@ -95,7 +96,7 @@ def test_a_figure_that_is_worse_than_when_the_plan_began_is_not_on_course():
     assert (verdict.label, verdict.colour) == ("Getting worse", "red")
     assert "began at 22" in verdict.reason
     assert "approved baseline is 28" in verdict.reason
-    assert "The target of 24 was already met" in verdict.reason
+    assert f"The target of 24 was {ALREADY_MET}" in verdict.reason
     assert judge_wait(22, 22).label == "On course"
 
 
@@ -103,7 +104,7 @@ def test_a_rise_that_the_plan_allows_is_on_course():
     verdict = judge_wait(22, 26, target=40)
 
     assert verdict.label == "On course"
-    assert "already met" not in verdict.reason
+    assert ALREADY_MET not in verdict.reason
 
 
 def test_a_target_that_is_met_from_a_better_start_says_so():
@@ -122,4 +123,4 @@ def test_a_suppressed_target_gives_no_provisional_result_and_no_flag():
     verdict = judge_wait(0, 9, "2022-09", date(2023, 1, 15), target=3)
 
     assert verdict.is_on_course is None
-    assert "already met" not in verdict.reason
+    assert ALREADY_MET not in verdict.reason

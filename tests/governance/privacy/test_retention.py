@@ -79,6 +79,7 @@ def test_seat_and_name_become_due_after_retention_period(send_board):
 def test_disposed_attendance_is_not_shown_as_unrecorded(client, send_board, protection, monitoring):
     dispose.create_default_rules(by=making.BY)
     listed = making.item(send_board, days_ago=7 * 365)
+    assert "not recorded" in making.read_minutes(listed.meeting)
     member = making.member(send_board.body, Seat.NHS, "Asha Nurse", valid_from=date(2010, 1, 1))
     making.attend(listed, send_board.clerk, member)
     confirmed = making.item(send_board, days_ago=7 * 365 - 30).meeting

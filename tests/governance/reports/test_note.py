@@ -12,6 +12,7 @@ from governance.core.redaction import report_files
 from governance.core.redaction.actions import withhold
 from governance.exceptions import ActionError
 from governance.models import Document, LedgerPayload, PlanYear, Priority, ReportParagraph
+from governance.models.decisions.decision import NOT_STATED
 from governance.plan.actions import content
 from governance.privacy.actions import erase
 from governance.reports import actions, briefing_note, formats
@@ -56,8 +57,7 @@ def test_a_missing_date_is_left_out_of_the_note_and_public_pages(send_board, cli
     ):
         page = officers.words(client.get(url)).lower()
         assert "approved" in page
-        assert "not stated" not in page
-        assert "not recorded" not in page
+        assert NOT_STATED not in page
 
 
 def test_priorities_that_share_an_origin_are_grouped(send_board):

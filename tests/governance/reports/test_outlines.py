@@ -63,6 +63,7 @@ def test_the_note_leaves_out_what_happened_after_its_date(send_board):
     assert "The trainer left." not in january
     assert "It was approved by the SEND Board in February 2025." in march
     assert "The trainer left." in march
+    assert "action plan" in march
     assert "action plan" not in as_text(briefing_note.build(note, date(2023, 1, 1)))
 
 

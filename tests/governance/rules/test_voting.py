@@ -102,7 +102,7 @@ def test_member_with_interest_cannot_vote_or_move(send_board, agenda_item):
     reasons = " ".join(voting.validate_votes(item=agenda_item, votes=moved))
     assert "4 votes are recorded, but only 3 members were present and entitled to vote" in reasons
     assert "The mover must be a member who was present" in reasons
-    assert "The seconder" not in reasons
+    assert reasons.count("must be a member who was present") == 1
 
 
 def test_seconder_must_differ_from_mover(send_board, agenda_item):

@@ -62,11 +62,14 @@ def read_agenda(meeting):
 def test_the_agenda_gives_each_status_and_response_after_the_opening_items(committee, item, recommendation):
     respond(recommendation, committee)
     ask_question(item, committee.clerk)
-    text = read_agenda(plan_meeting(committee))
+    meeting = plan_meeting(committee)
+    text = read_agenda(meeting)
     in_order = ("1. Apologies", "Publish the waits.", "Accepted", "From May.", "How long", "Overdue", "2. School")
     positions = [text.index(part) for part in in_order]
     assert positions == sorted(positions)
     assert "Outstanding actions" not in text
+    action_items.assign_action(agenda_item=item, text="Book a room.", owner=committee.clerk, by=committee.clerk)
+    assert "Outstanding actions" in read_agenda(meeting)
 
 
 def test_a_published_agenda_does_not_change(committee, item, recommendation):
@@ -139,6 +142,8 @@ def test_the_minutes_give_only_the_answers_given_in_the_room(committee, item):
     assert "written response due by" in text
     assert "A million." not in text
     assert "Action" not in text
+    action_items.assign_action(agenda_item=item, text="Book a room.", owner=committee.clerk, by=committee.clerk)
+    assert "Action" in as_text(minutes(item.meeting))
 
 
 def test_business_is_recorded_once_the_meeting_has_begun(initial_data, committee):

@@ -235,6 +235,7 @@ def test_a_persons_price_and_cancellation_outlast_the_night(swimming, feed, edit
     submit(editor, reverse("service:edit", args=[swimming.pk]), **{"schedules-0-price": "4"})
     dates_page = url_for("provider-dates", swimming.slug)
     send(provider, dates_page, cancel=f"{feed.session_id}:2027-03-27")
+    assert "Saturday 10 April" in text(page(provider, dates_page))
     server.bodies[PATH] = GOOGLE
     run_night()
 

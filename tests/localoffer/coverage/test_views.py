@@ -60,6 +60,7 @@ def test_page_paraphrases_the_law_and_shows_the_verification_date(client: Client
 
     assert "The law says we must cover this. In summary: Special educational" in text(soup.select_one("#LO01"))
     assert "paragraph 1(b). We checked this against the law in force on 9 March 2026." in text(soup.select_one("#LO02"))
+    assert "Legal reference" in text(soup.select_one("#LO02"))
     assert "“" not in text(soup.select_one("#LO01"))
 
 

@@ -421,6 +421,7 @@ def test_phone_follow_up_is_a_task_until_recorded(editor_user: User) -> None:
     assert work in text(parse_html(staff.get("/admin/")))
     assert f"/admin/comment/{comment.pk}/" in staff.get("/admin/comment/?to_do=ring").content.decode()
 
+    assert "Record phone call" in text(parse_html(staff.get(f"/admin/comment/{comment.pk}/")))
     staff.post(f"/admin/comment/{comment.pk}/ring/")
     assert work not in text(parse_html(staff.get("/admin/")))
     assert "Record phone call" not in text(parse_html(staff.get(f"/admin/comment/{comment.pk}/")))
@@ -540,6 +541,7 @@ def test_update_is_shown_with_a_link(client: Client, editor_user: User) -> None:
 def test_update_can_be_removed(client: Client, editor_user: User) -> None:
     comment = publish_response(create_comment(), editor_user)
     actions.record_change(comment=comment, changed="The times are right now.", changed_address=LISTING, by=editor_user)
+    assert "We did" in text(parse_html(client.get(comment.get_absolute_url())))
     staff, url = client_for(editor_user), f"/admin/comment/{comment.pk}/change/"
 
     staff.post(url, form_of(staff, url) | {"changed": ""})
@@ -557,6 +559,7 @@ def test_landing_page_shows_the_latest_update(client: Client, editor_user: User)
     actions.record_change(comment=comment, changed="The times are right now.", changed_address=LISTING, by=editor_user)
 
     shown = parse_html(client.get("/local-offer/")).select_one("[aria-labelledby=you-said]")
+    assert "You said, we did" in text(shown)
 
     assert comment.public_words in text(shown)
     assert "The times are right now." in text(shown)

@@ -369,13 +369,14 @@ def test_staff_who_refer_are_told_that_there_is_no_mailbox(client, moderator):
     page = client.post(f"/admin/comment/{comment.pk}/refer/", follow=True)
 
     assert "to the safeguarding team yourself" in page.text
-    assert "team has been notified" not in page.text
+    assert [message.level_tag for message in page.context["messages"]] == ["warning"]
 
 
 def test_without_a_mailbox_an_alert_is_not_left_for_the_team(moderator):
-    OfferSettings.objects.update(safeguarding_email="")
     alert = SafeguardingAlert.objects.create(text=POSSIBLE, flag_reason="referred")
     client = client_for(moderator)
+    assert "Leave this alert" in client.get(ALERTS).text
+    OfferSettings.objects.update(safeguarding_email="")
 
     referred = client.get(ALERTS).text
     undone = client.post(ALERTS, {"alert": alert.pk, "undo": "1"}, follow=True).text

@@ -340,10 +340,10 @@ def test_old_imports_are_purged_and_cannot_be_undone(editor: Client, source: Sou
 def test_a_rejected_import_shows_no_empty_list(editor, source):
     upload_file(editor, source, "clubs.json", "{")
 
-    page = editor.get(reverse("imports:plan", args=[ImportPlan.objects.get().pk])).text
+    page = editor.get(reverse("imports:plan", args=[ImportPlan.objects.get().pk]))
 
-    assert "The source could not be read" in page
-    assert "Nothing." not in page
+    assert "The source could not be read" in page.text
+    assert not page.context["tabs"]
 
 
 def test_an_oversized_upload_tells_the_editor_who_to_ask(source):

@@ -72,7 +72,7 @@ def test_rule_is_converted_exactly(tmp_path, rule, expected):
     output = import_rows(tmp_path, a_service("Sunbeams", schedules=[HOURS | {"dtstart": "2027-01-04"} | rule]))
 
     assert dates(days=400) == expected
-    assert "warning" not in output
+    assert len(output.splitlines()) == 1, "A warning follows the summary."
 
 
 @pytest.mark.parametrize(

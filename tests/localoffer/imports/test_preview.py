@@ -184,7 +184,7 @@ def test_an_online_club_is_not_marked_as_having_no_place(editor):
     page = editor.get(reverse("imports:plan", args=[plan.pk]))
 
     assert "<td>Online</td>" in page.text
-    assert "without=place" not in page.text
+    assert not page.context["headline"].lacking["place"]
 
 
 def test_a_distant_run_shows_its_dates(editor, tmp_path):

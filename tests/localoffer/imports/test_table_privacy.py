@@ -76,5 +76,6 @@ def test_importing_again_hides_what_was_published(client, monkeypatch):
     page = client.get(get_listing("A").get_absolute_url()).text
     assert "Safe house for women" in page
     assert "Accessibility: No lift" in page
-    for text in ("Elm Lane", "900001", "jpugh", "We do not know how accessible"):
+    assert "See “About the venue” above." in page
+    for text in ("Elm Lane", "900001", "jpugh"):
         assert text not in page

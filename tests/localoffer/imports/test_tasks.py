@@ -42,7 +42,7 @@ def test_a_large_import_is_loaded_applied_and_undone_in_the_background(editor, s
     for _ in range(2):
         page = editor.post(reverse("imports:apply", args=[plan.pk]), follow=True).text
     assert "being applied in the background" in page
-    assert "interrupted" not in page
+    assert reverse("imports:apply", args=[plan.pk]) not in page
     assert (DBTaskResult.objects.count(), Service.objects.count()) == (1, 0)
     run_tasks()
     assert "1 listing added" in editor.get(url).text

@@ -61,6 +61,7 @@ def test_public_pages_change_overnight(swimming, client, settings, time_machine)
     for url in urls:
         assert "with a wait of" in client.get(url).text.replace("\r\n ", ""), url
 
+    assert "Full or waiting list" in client.get("/local-offer/whats-on/").text
     time_machine.move_to(datetime(2027, 5, 5, 23, 10, tzinfo=UTC))
     sync()
 

@@ -57,6 +57,7 @@ def test_daily_job_removes_past_events_from_search(client: Client, settings, tmp
 
 def test_past_event_page_says_it_is_over(client: Client, settings) -> None:
     event = create_event()
+    assert "When Contact the provider" in text(page(client, event.get_absolute_url()).main)
     Schedule.objects.create(service=event, valid_from=DAY, valid_to=DAY)
 
     settings.TODAY = DAY

@@ -4,10 +4,14 @@ import pytest
 
 import search.indexing.actions
 from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
+from localoffer.models import Kind, Service
 from tests.factories.schools import make_school
 from tests.localoffer.support.council import page, text
 
 pytestmark = pytest.mark.django_db
+
+NOT_CHECKED = "not checked"
+CLUB_FACTS = (NOT_CHECKED, "Cost", "When")
 
 
 @pytest.mark.parametrize(
@@ -37,7 +41,15 @@ def test_page_suits_the_type_of_school(client, facts, shown, not_shown):
 
     assert shown in content
     assert "Department for Education" in content
-    assert not [words for words in (not_shown, "not checked", "Cost", "When") if words in content]
+    assert not [words for words in (not_shown, *CLUB_FACTS) if words in content]
+
+
+def test_a_club_has_the_facts_that_a_school_leaves_out(client):
+    club = Service.objects.create(name="Chess club", kind=Kind.ACTIVITY)
+
+    content = text(page(client, club.get_absolute_url()).main)
+
+    assert [words for words in CLUB_FACTS if words not in content] == []
 
 
 @pytest.mark.parametrize(
@@ -74,4 +86,4 @@ def test_search_and_my_list_show_the_base(client, settings, tmp_path):
 
     for soup in (page(client, q=school.name), page(client, "/local-offer/my-list/", ids=school.pk)):
         assert "Base for: autism" in text(soup.main)
-        assert "not checked" not in text(soup.main)
+        assert NOT_CHECKED not in text(soup.main)

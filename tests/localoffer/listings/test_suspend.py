@@ -45,8 +45,7 @@ def moderator(council: None) -> Client:
 def test_moderator_dashboard_shows_only_their_tasks(moderator: Client, swimming: Service) -> None:
     Service.objects.filter(pk=swimming.pk).update(flagged_on=timezone.localdate())
     lines = dashboard_links(moderator)
-    assert "1 listing flagged for checking" in lines
-    assert not [line for line in lines if "checklist" in line or "never" in line or "confirmed" in line]
+    assert list(lines) == ["1 listing flagged for checking"]
     assert moderator.get(lines["1 listing flagged for checking"]).status_code == 200
 
 

@@ -68,6 +68,8 @@ FULL = {
         "checked": {"on": "2026-11-03", "by": "provider", "role": "manager"},
     },
 }  # fmt: skip
+ALSO_CALLED = "Also called"
+RUN_BY = "Run by"
 
 
 @pytest.fixture(autouse=True)
@@ -131,7 +133,7 @@ def test_summary_shows_the_key_details(client):
     assert "Ring us first." in contact_text(soup)
     assert "Details confirmed by the provider (manager) 3 weeks ago." in facts_text(soup)
     assert text(soup.h1) == "Sunbeams"
-    assert "Run by Sunbeams CIC" in text(soup)
+    assert f"{RUN_BY} Sunbeams CIC" in text(soup)
 
 
 def test_unknown_details_are_labelled(client):
@@ -377,6 +379,7 @@ def test_full_listing_shows_a_warning_and_interim_support(client):
 
 
 def test_closed_listing_shows_a_warning_and_no_dates(client):
+    assert "Saturday 28 November" in text(page(client, publish_listing(**FULL)))
     soup = page(client, publish_listing(**{**FULL, "status": "temporarily closed"}))
 
     assert "Temporarily closed." in text(soup.select_one(".govuk-warning-text"))
@@ -464,7 +467,7 @@ EXTRA_DETAILS = {
 def test_other_names_are_deduplicated(client):
     soup = page(client, publish_listing(**EXTRA_DETAILS))
 
-    assert [text(item) for item in soup.select(".listing__foot p") if "Also called" in text(item)] == [
+    assert [text(item) for item in soup.select(".listing__foot p") if ALSO_CALLED in text(item)] == [
         "Also called: Music club, Saturday singers"
     ]
 
@@ -527,10 +530,13 @@ def test_registration_numbers_are_shown(client):
 
 
 def test_empty_fields_have_no_label(client):
-    shown = text(page(client, publish_listing()).main)
+    url = publish_listing()
+    shown = text(page(client, url).main)
 
-    for label in ("Also called", "Charity number", "Run by", "Who runs it", "Registered with", "()"):
+    for label in (ALSO_CALLED, "Charity number", RUN_BY, "Who runs it", "Registered with", "()"):
         assert label not in shown
+    Service.objects.update(organization=Organization.objects.create(name="Sunbeams", description="Parents began it."))
+    assert "Who runs it" in folds(page(client, url))
 
 
 @pytest.mark.slow

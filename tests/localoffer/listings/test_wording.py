@@ -85,12 +85,15 @@ def test_service_about_danger_sends_nobody_to_ask_for_a_referral(client):
 
 
 def test_council_helpline_has_no_text_meant_for_a_club(client):
+    for_a_club = ("recommend", "Questions to ask", "Spaces available")
+    club = text(page(client, publish(kind="activity", waiting={"open": True})).main)
+    assert all(words in club for words in for_a_club)
     url = publish(kind="helpline", waiting={"open": True})
     Organization.objects.update(sector=Sector.COUNCIL)
 
     shown = text(page(client, url).main)
 
-    assert [words for words in ("recommend", "Questions to ask", "Spaces available") if words in shown] == []
+    assert [words for words in for_a_club if words in shown] == []
 
 
 def test_my_list_and_print_packs_say_what_a_family_needs_first(client):

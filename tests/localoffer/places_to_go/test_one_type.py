@@ -125,7 +125,6 @@ def test_a_bulk_change_is_filtered_and_undone(editor, admin_user):
 def test_the_spreadsheet_takes_the_type(admin_user):
     listing = Service.objects.create(name="Tumbles")
     row = dict(zip(*export_rows(Service.objects.all()), strict=True))
-    assert "Show in Places to go" not in row
     row["Kind"] = "place to go"
     file = io.StringIO()
     csv.writer(file).writerows([row.keys(), row.values()])

@@ -19,6 +19,7 @@ from signpost.settable_clock import LONDON
 from tests.localoffer.support.council import at, page, text, topics
 from tests.localoffer.support.editors import form_of
 from tests.localoffer.support.feeds import a_service, run
+from tests.wording import BANK_HOLIDAY_HOURS
 
 pytestmark = pytest.mark.usefixtures("directory")
 
@@ -194,7 +195,7 @@ def test_todays_hours(sheet):
         (19, 12, "Open today, 10am to 4pm"),
         (19, 17, "Next open tomorrow, 10am to 4pm"),
         (20, 17, "Next open Tuesday 22 December, 10am to 4pm"),
-        (25, 12, "Open today, 10am to 4pm. Bank holiday hours may differ"),
+        (25, 12, f"Open today, 10am to 4pm. {BANK_HOLIDAY_HOURS}"),
     ):
         now = datetime(2026, 12, day, hour, tzinfo=LONDON)
         assert describe_opening(schedules, now, school_calendar()) == expected

@@ -474,7 +474,7 @@ def test_listing_details_are_public_when_a_private_contact_shares_them(client: C
         own = text(page(client, harbour.get_absolute_url()).main)
         assert "07700 900555" in own
         assert "Numbat" not in own
-        assert not any("a personal " in leak for leak in find_leaks(Service.objects.with_parts().get(pk=harbour.pk)))
+        assert all("of a confidential" in leak for leak in find_leaks(Service.objects.with_parts().get(pk=harbour.pk)))
 
     check()
     Contact.objects.get(name="Sam Numbat").delete()

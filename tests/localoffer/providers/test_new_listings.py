@@ -264,7 +264,9 @@ def test_a_decision_quotes_the_accepted_price(
 
 
 def test_the_price_form_has_no_crisis_numbers(signed_in: Client, swimming: Service) -> None:
-    assert "Childline" not in text(page(signed_in, url_for("provider-change-page", swimming.slug, "cost")).main)
+    form = page(signed_in, url_for("provider-change-page", swimming.slug, "cost")).main
+
+    assert not form.select(".urgent, a[href^='tel:']")
 
 
 @pytest.mark.parametrize("step", ["continue", "details"])

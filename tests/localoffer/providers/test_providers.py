@@ -70,6 +70,7 @@ from tests.localoffer.providers.support import (
 from tests.localoffer.support.council import TODAY, access_term, page, text
 from tests.localoffer.support.editors import form_of as admin_form
 from tests.localoffer.support.oruk_feed import FEED, get
+from tests.wording import NO_LONGER_MANAGES
 
 pytestmark = pytest.mark.usefixtures("council")
 CONSENT: dict[str, Any] = {"is_personal": True, "agreed_on": date(2026, 1, 5), "agreed_with": "They, to Jo"}
@@ -352,7 +353,7 @@ def test_quick_update_notice_follows_the_rule(signed_in: Client, swimming: Servi
     assert "Your update will be published straight away." in text(page(signed_in, url_for(name, swimming.slug)).main)
     ChangeRule.objects.filter(code=code).update(at_once=False)
     content = text(page(signed_in, url_for(name, swimming.slug)).main)
-    assert "at once" not in content
+    assert "Your update will be published straight away." not in content
     assert "may review your update before it is published" in content
 
 
@@ -845,7 +846,8 @@ def test_confidential_address_is_masked_without_review(
     venue_key, street = f"place-{at.pk}", at.location.address_1
 
     submit_form_page(signed_in, swimming, "where", **{f"{venue_key}-secret": "on"})
-    assert "need approval" not in text(page(signed_in, url_for("provider-check", swimming.slug)).main)
+    check = page(signed_in, url_for("provider-check", swimming.slug)).main
+    assert [text(heading) for heading in check.select("h2")] == ["These changes will be published straight away"]
     send(signed_in, url_for("provider-check", swimming.slug))
 
     assert street not in text(page(client, swimming.get_absolute_url()).main)
@@ -1485,7 +1487,8 @@ def test_moderator_decides_field_by_field(
 
     swimming.refresh_from_db()
     assert (swimming.description, swimming.fees, swimming.alert) == ("Swimming daily for all.", "£2", "")
-    assert "Published automatically" not in text(get_soup(moderator_client, url))
+    shown = text(get_soup(moderator_client, url))
+    assert all(decided.get_state_display() in shown for decided in Patch.objects.get().rows.all())
 
 
 @pytest.mark.slow
@@ -1510,13 +1513,12 @@ def test_review_warns_if_the_provider_has_lost_access(
     moderator_client: Client, swimming: Service, provider: Provider
 ) -> None:
     url = reverse("changes:detail", args=[submit_changes(swimming, provider, description="Ours.").pk])
-    warning = "no longer manages this listing"
-    assert warning not in moderator_client.get(url).content.decode()
+    assert NO_LONGER_MANAGES not in moderator_client.get(url).content.decode()
 
     swimming.organization = Organization.objects.create(name="New hands")
     swimming.save()
 
-    assert warning in moderator_client.get(url).content.decode()
+    assert NO_LONGER_MANAGES in moderator_client.get(url).content.decode()
 
 
 @pytest.mark.slow
@@ -1534,7 +1536,7 @@ def test_quick_updates_await_review_if_the_rule_requires_it(
         (url_for("provider-availability", swimming.slug), {"act": "full"}),
     ):
         content = pressing_it.post(where, values, follow=True, **SAME_ORIGIN).content.decode()
-        assert "shows as cancelled" not in content
+        assert "which are waiting for approval" in content
     for patch in Patch.objects.waiting():
         url = reverse("changes:detail", args=[patch.pk])
         moderator_client.post(url, admin_form(moderator_client, url) | {"all": "take"})

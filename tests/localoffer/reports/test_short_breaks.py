@@ -34,6 +34,7 @@ from tests.localoffer.support.oruk_feed import get
 PUBLIC_URL = "/local-offer/short-breaks-statement/"
 ADMIN_URL = "/admin/short_breaks/"
 EVENING, MORNING = time(18), time(9)
+NONE_LISTED = "None are listed yet."
 
 
 @pytest.fixture
@@ -105,7 +106,7 @@ def test_public_page_shows_breaks_and_gaps(offer: None, client: Client) -> None:
     assert soup.select_one(f"a[href='{club.get_absolute_url()}']")
     assert "Hidden House" not in text(soup)
     assert "No break" not in text(soup)
-    assert "Overnight None are listed yet." in text(soup)
+    assert f"Overnight {NONE_LISTED}" in text(soup)
     assert "Last reviewed on 1 October 2026." in text(soup)
     assert get_short_breaks().gaps[0] == "In the day"
 
@@ -212,5 +213,5 @@ def test_unwritten_statement_says_so_once_and_points_to_help(offer: None, client
     main = page(client, PUBLIC_URL).main
 
     assert text(main).count("not published") == 1
-    assert "None are listed" not in text(main)
+    assert NONE_LISTED not in text(main)
     assert main.select("a[href='/contact/']")

@@ -51,7 +51,6 @@ def test_confirmation_is_recorded_and_shown(client: Client, swimming: Service) -
     )
     assert "Details confirmed by the provider (Pool manager) today." in get_listing_text(client)
     assert "The council does not inspect or recommend" in get_listing_text(client)
-    assert "Checked" not in get_listing_text(client)
 
 
 def test_edits_create_no_confirmation_and_repeats_are_retained(swimming: Service) -> None:

@@ -32,6 +32,7 @@ from localoffer.reviews.tokens import LINK_LIFETIME_DAYS, make_token
 from tests.accounts import signed_in
 from tests.form_messages import EMERGENCY, TO_READ_TODAY
 from tests.localoffer.support.council import TODAY, access_term
+from tests.wording import NO_LONGER_MANAGES
 
 pytestmark = pytest.mark.usefixtures("send_email_without_a_commit")
 
@@ -388,4 +389,4 @@ def test_access_answers_go_to_a_moderator_and_the_listings_are_confirmed(client:
     assert set(Service.objects.filter(organization=pool).values_list("checked_on", flat=True)) == {TODAY}
     review = signed_in("Moderator").get(reverse("changes:detail", args=[patch.pk])).text
     assert "From the recipient of a review email" in review
-    assert "no longer manages" not in review
+    assert NO_LONGER_MANAGES not in review

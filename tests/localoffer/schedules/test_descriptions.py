@@ -63,5 +63,7 @@ def test_join_with_and():
 @given(
     st.sampled_from(["", "WEEKLY", "MONTHLY", "DAILY"]), st.text(max_size=20), st.text(max_size=20), st.integers(0, 99)
 )
-def test_arbitrary_values_do_not_raise(freq, byday, bymonthday, interval):
-    describe_pattern(Schedule(freq=freq, byday=byday, bymonthday=bymonthday, interval=interval))
+def test_arbitrary_values_give_a_sentence_or_nothing(freq, byday, bymonthday, interval):
+    text = describe_pattern(Schedule(freq=freq, byday=byday, bymonthday=bymonthday, interval=interval))
+
+    assert text == "" or text[0].isupper()

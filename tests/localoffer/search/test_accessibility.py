@@ -7,6 +7,7 @@ import search.indexing.actions
 from localoffer.imports.actions.run import import_services
 from tests.localoffer.support.council import at, key, page, session_rows, term, text
 from tests.localoffer.support.feeds import a_service
+from tests.wording import DOES_NOT_MATCH
 
 pytestmark = pytest.mark.usefixtures("council")
 
@@ -75,8 +76,8 @@ def test_card_gives_the_caveat_for_the_needs_that_were_asked_for(client):
 
     assert f"Partly step-free: {NOTE}" in card
     assert f"Hoist (partly): {NOTE}" in card
-    assert "Lift" not in card
-    assert "Does not match" not in card
+    assert card.count(NOTE) == 2
+    assert DOES_NOT_MATCH not in card
     assert "Partly" not in text(page(client, q="chess").select_one(".card"))
 
 

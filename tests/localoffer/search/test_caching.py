@@ -11,6 +11,7 @@ from localoffer.shortlist.cookie import COOKIE
 from search.models import KnownPlace
 from tests.localoffer.support.council import page, text
 from tests.localoffer.support.feeds import a_service
+from tests.wording import DOES_NOT_MATCH
 
 pytestmark = pytest.mark.usefixtures("council")
 
@@ -24,9 +25,9 @@ def test_a_reused_card_shows_each_searchs_own_distance_and_unmatched_filters(cli
     rendered = fragments._render_cached_card.cache_info().misses
     second = card_text(client, "Saturday swimming", q="saturday swimming age 16", near="CV6")
 
-    assert "Does not match: Age 15" in first
+    assert f"{DOES_NOT_MATCH}: Age 15" in first
     assert "less than 0.1 miles" in first
-    assert "Does not match: Age 16" in second
+    assert f"{DOES_NOT_MATCH}: Age 16" in second
     assert "less than 0.1 miles" not in second
     assert fragments._render_cached_card.cache_info().misses == rendered
 

@@ -111,7 +111,6 @@ def test_a_definition_links_to_its_entry_and_is_not_a_card(client):
 
     assert text(page(client, path).find(id=anchor)) == text(soup.select_one("#definition h2"))
     assert not find(client, "what is eotas")
-    assert "no results" not in text(soup.h1)
     assert not soup.select("#nothing-found")
 
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
+from datetime import time
 from urllib.parse import parse_qs, urlencode, urlsplit
 
 import jsonschema
@@ -14,8 +15,10 @@ from localoffer.models import Schedule, Service
 from search.backends import engine
 from search.documents import DocumentPlace, Point, SearchDocument
 from signpost import settable_clock
+from signpost.dates import format_hours
 from tests.localoffer.support.council import SEARCH, at, key, needs, page, text, titles
 from tests.localoffer.support.feeds import a_service
+from tests.wording import DOES_NOT_MATCH
 
 pytestmark = pytest.mark.usefixtures("council")
 
@@ -87,6 +90,8 @@ RESPONSE_SCHEMA = {
         },
     },
 }
+NO_RESULTS = "no results"
+REMOTE_HEADING = "Online, by phone or at home"
 
 
 def hostile_parameters() -> Iterator[dict[str, list[str]]]:
@@ -246,6 +251,7 @@ def test_session_under_way_shows_its_times(client, monkeypatch):
 
     assert "10am to 4pm" in card
     assert "Next:" not in card
+    assert "Next:" in text(page(client, q="swimming").select_one(".card"))
     assert client.get(JSON, {"q": "yoga today"}).json()["results"][0]["next"] == "2026-11-24T10:00:00+00:00"
 
 
@@ -441,7 +447,7 @@ def test_card_leads_with_the_fact_that_suits_its_type(client, kind, lead):
     card = page(client, q="yoga").select_one(".card")
 
     assert text(card.select_one(".card__lead strong")) == lead
-    assert "9am to 5pm" not in text(card)
+    assert format_hours(time(9), time(17)) not in text(card)
     assert bool(card.select("a[href^='tel:']")) == (kind == "helpline")
 
 
@@ -449,7 +455,7 @@ def test_card_says_what_does_not_match(client):
     soup = page(client, q="swimming on saturday")
 
     cards = {text(card.select_one(".card__title")): text(card) for card in soup.select(".card")}
-    assert "Does not match" not in cards["Saturday swimming"]
+    assert DOES_NOT_MATCH not in cards["Saturday swimming"]
     assert "Check with the provider: Saturday" in cards["Swimming teachers"]
     group = soup.find("h2", string="Check before you go")
     assert "Swimming teachers" in text(group.find_next("ul"))
@@ -476,7 +482,8 @@ def test_card_shows_key_details(client):
         "No diagnosis needed",
     ):
         assert expected in content
-    assert "Confirmed" not in content
+    assert "confirmed" not in content.lower()
+    assert "confirmed" in text(page(client, card.select_one("a")["href"]).main)
 
 
 def test_unconfirmed_listing_is_labelled(client):
@@ -501,7 +508,7 @@ def test_distance_is_shown_with_a_location(client):
 def test_location_filter_keeps_remote_services(client):
     soup = page(client, q="swimming", near="CV6 1AA", miles="1")
 
-    group = soup.find("h2", string="Online, by phone or at home")
+    group = soup.find("h2", string=REMOTE_HEADING)
     assert text(group.find_next("p")) == "1 service that comes to you, or works by phone or online."
     assert text(group.find_next("ul")).startswith("Swimming advice line")
     assert "Swimming teachers" not in titles(soup)
@@ -528,7 +535,7 @@ def test_unlocated_venue_is_not_treated_as_remote(client):
 
     unplaced = soup.find("h2", string="Distance not known").find_next("ul")
     assert [text(link) for link in unplaced.select(".card__title a")] == ["Chess club"]
-    anywhere = soup.find("h2", string="Online, by phone or at home").find_next("ul")
+    anywhere = soup.find("h2", string=REMOTE_HEADING).find_next("ul")
     assert [text(link) for link in anywhere.select(".card__title a")] == ["Chess by phone"]
 
 
@@ -541,14 +548,14 @@ def test_listing_without_a_venue_is_remote_unless_in_person(client):
 
     soup = page(client, q="chess", near="CV6 1AA")
 
-    anywhere = soup.find("h2", string="Online, by phone or at home").find_next("ul")
+    anywhere = soup.find("h2", string=REMOTE_HEADING).find_next("ul")
     assert [text(link) for link in anywhere.select(".card__title a")] == ["Chess helpline"]
     unplaced = soup.find("h2", string="Distance not known").find_next("ul")
     assert [text(link) for link in unplaced.select(".card__title a")] == ["Chess mornings"]
 
 
 def test_no_remote_group_without_a_location(client):
-    assert page(client, q="swimming").find("h2", string="Online, by phone or at home") is None
+    assert page(client, q="swimming").find("h2", string=REMOTE_HEADING) is None
 
 
 def test_partial_matches_have_their_own_heading(client):
@@ -655,7 +662,7 @@ def test_a_filter_that_would_find_nothing_is_not_offered(client):
 def test_a_chosen_filter_that_finds_nothing_can_still_be_taken_away(client):
     soup = page(client, q="swimming", need="downs-syndrome")
 
-    assert "no results" in text(soup.h1)
+    assert NO_RESULTS in text(soup.h1)
     assert "Remove: Down's syndrome" in text(soup.select_one(".results-chosen"))
 
 
@@ -779,7 +786,7 @@ def test_crisis_query_is_not_in_the_title(client):
     soup = page(client, q="I want to kill myself")
 
     assert "kill" not in soup.title.string + text(soup.h1)
-    assert "fewer words" not in text(soup)
+    assert not soup.select("#nothing-found")
 
 
 def test_results_are_folded_after_a_clear_emergency(client):
@@ -788,7 +795,7 @@ def test_results_are_folded_after_a_clear_emergency(client):
     folded = soup.select_one("details#other-results:not([open])")
     assert "Saturday swimming" in text(folded)
     assert not soup.select(".filters__option, #nothing-found, a[href*='.atom'], script[src*=filters]")
-    assert "no results" not in text(soup).lower()
+    assert NO_RESULTS not in text(soup).lower()
 
 
 def test_the_translated_notice_is_above_the_english_panel(client):
@@ -979,7 +986,7 @@ def test_duplicate_with_a_venue_is_shown_on_top(client):
     [card] = shown.select("#results > ul.cards > li")
     assert card.select_one("h2 a, h3 a")["href"].startswith("/placed/")
     assert "and 1 more like this" in text(card.select_one("details summary"))
-    assert shown.find("h2", string="Online, by phone or at home") is None
+    assert shown.find("h2", string=REMOTE_HEADING) is None
 
 
 def test_negated_and_range_parameters_are_shown_as_filters(client):

@@ -10,6 +10,7 @@ from search.indexing.actions import rebuild
 from tests.localoffer.shortlist.support import MY_LIST, SAME_ORIGIN, get_listing_id, press_button
 from tests.localoffer.support.council import SEARCH, TODAY, page, text
 from tests.localoffer.support.feeds import run
+from tests.wording import BANK_HOLIDAY_HOURS, HAS_CHANGED
 
 PLACES = "/local-offer/places-to-go/"
 WHATS_ON = "/local-offer/whats-on/"
@@ -161,7 +162,7 @@ def test_each_date_on_a_listings_page_can_be_saved(client, is_confidential):
 
     my_list = page(client, MY_LIST)
     assert len(my_list.select(".saved-day")) == 2
-    assert "changed" not in text(my_list.select_one(".cards"))
+    assert HAS_CHANGED not in text(my_list.select_one(".cards"))
     line = find_date(page(client, href), "15 December")
     assert "On my list" in text(line)
     assert line.find_parent("details").has_attr("open")
@@ -219,7 +220,7 @@ def test_hours_in_words_count_as_open(client):
     assert "Open Monday 30 November, all day" in text(find_card(monday, "Hob Common"))
     assert "Open Monday" not in text(find_card(monday, "Elm Garden"))
     assert "1 place to go" in text(christmas.main)
-    assert "may differ" not in text(find_card(christmas, "Hob Common"))
+    assert BANK_HOLIDAY_HOURS not in text(find_card(christmas, "Hob Common"))
 
 
 def test_a_place_links_to_the_activities_at_its_venue_unless_that_is_confidential(client):

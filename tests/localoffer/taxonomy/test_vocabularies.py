@@ -88,6 +88,7 @@ def test_old_code_resolves_in_search_api_and_imports(
     assert search_titles(client, need="adhd") == search_titles(client, need="autism") >= wanted
     assert search_titles(client, need="not-adhd") == search_titles(client, need="not-autism")
     assert "We do not know" not in page(client, need="adhd").main.text
+    assert "We do not know" in page(client, need="no-such-need").main.text
     assert names(client, taxonomy_term_id=old) == names(client, taxonomy_term_id=new) == wanted
     response = client.get(f"{FEED}/taxonomy_terms/{old}")
     assert (response.status_code, response["Location"]) == (301, f"{FEED}/taxonomy_terms/{new}")

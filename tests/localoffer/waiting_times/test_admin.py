@@ -109,7 +109,7 @@ def test_there_is_one_task_which_returns_after_three_months(editor, assessment, 
     Service.objects.create(name="Art club", kind=Kind.ACTIVITY, organization=assessment.organization)
     tasks = dashboard_links(editor)
     assert tasks[TASK] == URL
-    assert not any("availability" in task for task in tasks)
+    assert not any("to_do=availability" in url for url in tasks.values())
 
     submit(editor, assessment, is_checked_today="on")
     settings.TODAY = date(2027, 2, 8)

@@ -40,6 +40,7 @@ def test_the_copy_has_the_filtered_days_names_times_prices_and_links(client):
     assert link.startswith("https://signpost.example/")
     assert "Your chosen day: Tuesday 16 February" in text(page(Client(), link).main)
     for private in ("1AA", "mile"):
+        assert private in str(whats_on.main)
         assert private not in f"{html}{plain}"
 
 

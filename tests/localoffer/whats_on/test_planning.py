@@ -18,6 +18,7 @@ from localoffer.whats_on.filters import parse_selection
 from signpost.settable_clock import LONDON
 from tests.localoffer.support.council import TODAY, at, key, page, session_rows, text, topics
 from tests.localoffer.support.feeds import a_service, run
+from tests.wording import HAS_CHANGED
 
 pytestmark = pytest.mark.usefixtures("council")
 
@@ -181,7 +182,7 @@ def test_chosen_sessions_are_listed_by_day_shared_and_removed(client, chosen):
         (Schedule, {"except_dates": [SATURDAY]}, "Cancelled", "Cancelled: Saturday swimming"),
         (Schedule, {"opens_at": time(11)}, "You chose 10am to midday", "Changed: Saturday swimming"),
         (Schedule, {"byday": "SU"}, "no longer listed", "Cancelled: Saturday swimming"),
-        (Location, {"address_1": "9 New Road"}, "address has changed", "Changed: Saturday swimming"),
+        (Location, {"address_1": "9 New Road"}, f"address {HAS_CHANGED}", "Changed: Saturday swimming"),
         (Service, {"suspended_on": TODAY}, "not available", "Cancelled: A session you chose"),
     ],
 )

@@ -167,6 +167,5 @@ def test_commands_report_outage_without_advising_rebuild(offline, source, capsys
 
     output = capsys.readouterr().out
     assert "Queued for retry: 2 documents." in output
-    assert "The cluster could not be checked." in output
-    assert "refused memory" not in output
-    assert "rebuild" not in output
+    assert "sleep" not in output, "A queued document is not reported as refused."
+    assert output.endswith("The cluster could not be checked. The local index matches the database.\n")

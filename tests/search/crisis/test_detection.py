@@ -418,8 +418,8 @@ def test_no_crisis_is_named_when_matching_fails(monkeypatch):
 
 
 @given(st.text())
-def test_no_text_raises(text):
-    detect_themes(text)
+def test_any_text_has_a_theme_exactly_when_it_has_a_level(text):
+    assert bool(detect_themes(text)) == (detect_level(text) != Level.NONE)
 
 
 @pytest.mark.usefixtures("places")

@@ -37,8 +37,11 @@ def test_codes_are_inferred_unless_negated(text, codes):
 
 
 @given(st.text(max_size=200))
-def test_no_text_raises(text):
-    infer_codes(text, TERMS)
+def test_any_text_gives_only_known_needs_and_no_empty_facet(text):
+    codes = infer_codes(text, TERMS)
+
+    assert codes.get("need", set()) <= {term.code for term in TERMS["need"]}
+    assert all(codes.values())
 
 
 def test_a_listing_runs_in_the_holidays_unless_it_closes_then():

@@ -214,11 +214,11 @@ def test_an_activity_that_no_listing_has_is_searched_as_typed(directory, typed, 
     assert read_parameters(QueryDict(f"q={typed}")).request.corrected_question == searched
 
 
-def test_no_text_raises(directory):
+def test_no_text_is_corrected_to_nothing(directory):
     @settings(max_examples=examples(60))
     @given(st.text(max_size=80))
     def any_text(text):
-        corrected(text)
+        assert bool(corrected(text).strip()) == bool(text.strip())
 
     any_text()
 

@@ -27,8 +27,8 @@ def test_other_text_has_no_kind(text):
 
 
 @given(st.text())
-def test_no_text_raises(text):
-    listing_kind.infer_kinds(text)
+def test_any_text_gives_only_known_kinds(text):
+    assert listing_kind.infer_kinds(text) <= {row["kind"] for row in data_files.rows("topic_listing_types.csv")}
 
 
 def test_kinds_refer_to_known_topics():

@@ -2,7 +2,7 @@
 
 import pytest
 from django.core.exceptions import ValidationError
-from django.forms import modelform_factory
+from django.forms import CharField, modelform_factory
 
 from cms.models import SiteSettings
 from cms.models.settings_form import SiteSettingsForm
@@ -17,8 +17,11 @@ from signpost.inputs.phone import validate_phone
 def test_possible_numbers_are_accepted():
     shipped = [row["phone"] for row in contact_rows() if row.get("phone")]
     typed = ["111 option 2", "016977 2345", "(01204) 61234", "+44 (0)113 496 0000", "0113 496 0000 (ext. 12)"]
+    field = CharField(validators=[validate_phone])
+
+    assert shipped
     for phone in shipped + typed:
-        validate_phone(phone)
+        assert field.clean(phone) == phone
 
 
 @pytest.mark.parametrize(

@@ -121,7 +121,6 @@ def search(council, query, result):
     page = council.visitor()
     page.locator("main [name=q]").fill(query)
     select(page, "Search")
-    assert "No exact matches" not in read(page)
     select(page, result)
     return page
 

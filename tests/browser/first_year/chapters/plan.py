@@ -5,6 +5,7 @@ from datetime import date
 
 from openpyxl import Workbook
 
+from governance.meetings.minutes.exports.minutes_record import SHORTFALL_LABEL
 from tests.browser.first_year import drafts, figures, meetings
 from tests.browser.first_year.steps import control, fill, menu, read, read_file, save, select
 
@@ -116,7 +117,7 @@ def approve(council, day, chair):
     meetings.publish_agenda(council, meeting)
     council.move_to(f"{day} 15:00")
     meetings.record(council, meeting, PLAN, "Approved")
-    assert "shortfall" not in meetings.confirm(council, chair, PLAN)
+    assert SHORTFALL_LABEL not in meetings.confirm(council, chair, PLAN)
 
 
 def open_rounds(council, link):

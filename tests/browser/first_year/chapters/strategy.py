@@ -1,5 +1,6 @@
 """March to July 2027: take the new strategy from an editor's Word file to publication, with setbacks at both boards."""
 
+from governance.meetings.minutes.exports.minutes_record import SHORTFALL_LABEL
 from tests.browser.first_year import drafts, meetings, strategy_file
 from tests.browser.first_year.chapters import already_in_force
 from tests.browser.first_year.steps import control, fill, menu, open_tab, read, read_file, save, select
@@ -326,5 +327,5 @@ def decide(council, meeting, chair, outcome, fields=None):
     save(open_latest_email(council, chair, "Please confirm"), "Confirm decision")
     page = meetings.publish_minutes(council, meeting)
     minutes = read_file(council.download(control(page, "Minutes as PDF")))
-    assert "Procedural shortfall" not in minutes
+    assert SHORTFALL_LABEL not in minutes
     return minutes

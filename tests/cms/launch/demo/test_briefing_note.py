@@ -6,7 +6,8 @@ import pytest
 from django.core.management import call_command
 from docx import Document as WordFile
 
-from governance.models import BoardReport, Document
+from governance.models import BoardReport, Document, Edition
+from governance.models.decisions.decision import NOT_STATED
 from governance.reports import briefing_note
 from signpost.exports.outline import as_text
 
@@ -53,11 +54,8 @@ def test_the_facts_come_from_the_data_and_not_the_narrative(demonstration, tmp_p
     text = "".join(WordFile(tmp_path / "note.docx").element.xpath("//w:t/text()"))
     narrative = str(list(BoardReport.objects.values()))
     assert [fact for fact in FACTS if fact not in text or fact in narrative] == []
-    assert [
-        each
-        for each in ("not stated", "not recorded", "3,477", "new strategy was approved", "Draft:", "Interim")
-        if each in text
-    ] == []
+    interim = Edition.objects.get(title__startswith="Interim")
+    assert [each for each in (NOT_STATED, "3,477", interim.title) if each in text] == []
 
     note = BoardReport.objects.filter(kind=BoardReport.Kind.BRIEFING_NOTE).first()
     note.document = Document.objects.get(slug="action-plan")

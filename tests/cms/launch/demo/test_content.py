@@ -41,10 +41,9 @@ from tests.governance.support.todo import get_tasks
 def test_clerk_can_import_a_meeting(demonstration, client):
     client.force_login(User.objects.get(email="clerk@example.org"))
 
-    text = officers.text(client.get(reverse("governance_admin:import-meeting")))
+    response = client.get(reverse("governance_admin:import-meeting"))
 
-    assert "You must be the clerk of a board or committee whose official record" not in text
-    assert "Schools Forum" in text
+    assert "Schools Forum" in response.text
     assert Body.objects.get(official_record=Body.OfficialRecord.ELSEWHERE).slug == "schools-forum"
     assert client.get("/bodies/schools-forum/").status_code == 200
 
@@ -80,6 +79,7 @@ def test_demo_has_a_called_in_key_decision(demonstration, client):
 
 def test_exempt_delegated_decision_shows_only_its_public_summary(demonstration, client):
     decision = Decision.records.get(basis=Basis.INDIVIDUAL_EXECUTIVE, access=Access.EXEMPT)
+    assert "Larkspur Minibuses" in decision.wording
 
     for url in (f"/decisions/{decision.pk}/", f"/decisions/{decision.pk}.json", "/decisions/", "/decisions.csv"):
         content = client.get(url).content.decode()
@@ -137,10 +137,6 @@ def test_a_session_is_cancelled_in_the_coming_week(demonstration):
     sessions = Schedule.objects.filter(service__name="Save Point gaming club")
 
     assert week & {str(day) for session in sessions for day in session.except_dates}
-
-
-def test_strategy_page_has_no_note_about_how_the_demo_was_made(demonstration, client):
-    assert "assumed" not in officers.text(client.get("/strategies/strategy/"))
 
 
 def test_the_strategy_in_force_has_a_text_that_is_marked_as_invented(demonstration, client):

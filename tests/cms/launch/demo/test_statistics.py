@@ -38,7 +38,7 @@ def test_the_scorecard_names_the_overspend_and_keeps_the_forecast_private(client
 
     assert "High needs spending (invented data) was £4.2m over budget in 2024/25." in page
     assert {reading.indicator.is_invented for reading in Reading.objects.filter(is_private=True)} == {True}
-    assert "forecast" not in page
+    assert Reading.Kind.FORECAST.label.lower() not in page
 
 
 def test_the_figures_are_those_of_the_published_tables():

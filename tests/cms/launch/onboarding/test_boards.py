@@ -167,6 +167,7 @@ def test_only_a_step_that_the_reader_cannot_do_asks_someone_else(admin, board):
     set_council("E08000026")
     steps = ["plan", "in_force", "draft", "national_figures"]
     assert steps_to_ask_for(admin) == dict.fromkeys(steps, "lead@example.org")
+    assert "Ask the lead officer" in admin.get(reverse("onboarding:launch")).text
 
     admin.force_login(User.objects.get(email="lead@example.org"))
     assert "Open the set-up list" in admin.get("/admin/").text

@@ -28,6 +28,7 @@ SITE = {
     TAXIS: "<p>The school taxi driver waits for three minutes.</p>",
     OFFICE: "<p>Our office opened in 1998.</p>",
 }
+HAVE_CHANGED = "have changed"
 
 
 @pytest.fixture
@@ -143,7 +144,7 @@ def test_importing_again_keeps_an_editors_change(signed_in_editor, guide, client
     finish(client, first)
 
     assert GuidePage.objects.get().latest_revision == revision
-    assert "have changed" in second.pages.get(title=TAXIS).notes[0]
+    assert HAVE_CHANGED in second.pages.get(title=TAXIS).notes[0]
 
 
 def test_a_draft_guide_keeps_the_text_and_takes_the_address_when_published(signed_in_editor, draft_guide, client):
@@ -198,7 +199,7 @@ def test_a_link_to_added_text_opens_at_its_own_heading(signed_in_editor, guide, 
         anchor = page.find("a", string=text)["href"].partition("#")[2]
         assert page.find(id=anchor).find_next("p").get_text().startswith(opening)
     finish(client, site_import)
-    assert [note for old_page in site_import.pages.all() for note in old_page.notes if "have changed" in note] == []
+    assert [note for old_page in site_import.pages.all() for note in old_page.notes if HAVE_CHANGED in note] == []
 
 
 @pytest.mark.parametrize(

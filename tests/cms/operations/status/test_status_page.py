@@ -24,6 +24,8 @@ from tests.mail_servers import SmtpHandler, running
 
 pytestmark = pytest.mark.usefixtures("db", "queued")
 
+ACCEPTED = "accepted a test email"
+
 
 @pytest.fixture(autouse=True)
 def disk(monkeypatch):
@@ -51,7 +53,7 @@ def test_only_administrators_can_open_the_page(healthy):
     response = administrator.get(url)
     text = BeautifulSoup(response.content, "html.parser").get_text()
     assert get_version() in text
-    assert "Tell whoever runs the server" not in text
+    assert "No problems found." in text
     assert f'"{url}"' in administrator.get("/admin/settings/").content.decode()
 
     response = signed_in("Editor").get(url, follow=True)
@@ -112,7 +114,7 @@ def send_test_email(to="ict@example.org", role="Administrator"):
 
 
 def test_a_test_email_reaches_the_server_without_a_worker(smtp):
-    assert "accepted a test email" in send_test_email().text
+    assert ACCEPTED in send_test_email().text
     assert ["To: ict@example.org" in email for email in smtp.emails] == [True]
 
 
@@ -145,7 +147,7 @@ def test_a_test_email_that_goes_nowhere_says_why(settings, backend, code, reason
 
     assert response.context["form"].has_error("__all__", code)
     assert reason in BeautifulSoup(response.text, "html.parser").select_one("p[role=alert]").text
-    assert "accepted a test email" not in response.text
+    assert ACCEPTED not in response.text
 
 
 def test_another_backends_failure_is_a_fault_that_is_logged_without_its_text(healthy, settings, caplog):

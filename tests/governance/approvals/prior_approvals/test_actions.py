@@ -20,6 +20,7 @@ from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.support import officers
 from tests.governance.support.prior_approvals import get_download_url, publish, replace_file, send
+from tests.wording import CORRECTED_ON
 
 
 def import_tracker(year, board):
@@ -130,7 +131,7 @@ def test_a_correction_is_public_only_once_accepted(send_board, client):
 
     actions.accept_document(approval=correction, by=send_board.clerk)
     page = client.get(url).text
-    assert "Corrected on" in page
+    assert CORRECTED_ON in page
     assert "Inclusion strategy" not in page
 
 

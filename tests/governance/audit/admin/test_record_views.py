@@ -1,12 +1,12 @@
 """A record's history, and the export of chosen ledger entries."""
 
 import pytest
+from bs4 import BeautifulSoup
 from django.urls import reverse
 
 from governance.core.ledger import registry as ledger_registry
 from governance.meetings.actions import work_programme
 from tests import accounts
-from tests.governance.support import officers
 from tests.governance.support.registers import module_data
 
 __all__ = ["module_data"]  # imported fixtures
@@ -22,7 +22,7 @@ def test_a_row_of_any_kind_is_shown_with_its_history(cast, decision):
     for model in ledger_registry.recorded_models():
         for row in model._base_manager.all()[:1]:
             shown = auditor.get(reverse("governance_admin:record", args=[model._meta.model_name, row.pk]))
-            assert "No history yet" not in officers.text(shown), model
+            assert BeautifulSoup(shown.text, "lxml").select(".governance-history time"), model
     assert auditor.get(reverse("governance_admin:record", args=["user", 1])).status_code == 404
 
 

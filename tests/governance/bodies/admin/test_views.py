@@ -52,6 +52,7 @@ def test_body_page_warns_when_clerk_cannot_sign_in(cast, clerk):
 
     shown = officers.text(lead.get(inspect(cast.board)))
 
+    assert "has no clerk who can sign in" in shown
     assert "Any other clerk can appoint one here" in shown
     assert "their account is deactivated" in shown
 
@@ -161,7 +162,7 @@ def test_list_search_and_inspect_bodies(cast):
     assert "Health and Wellbeing Board" in found
     assert inspect(cast.board) not in found
     assert "Chair: Rowan Chair" in shown
-    assert "Add appointment" not in shown
+    assert reverse("governance_admin:appointment-new", args=[cast.board.pk]) not in shown
 
 
 def test_a_command_makes_the_first_clerk_of_a_new_site(db):

@@ -117,6 +117,7 @@ def test_an_earlier_answer_can_be_used_again_and_sent(lead, edition, keys):
 
     page = lead.post(url("answer", edition, keys[0]), {"theme": edition.feedback_themes.get().pk}, follow=True)
     assert "Not sent" in page.text
+    assert "Send answers to reviewers" in page.text
     lead.post(select_element(page, "a[href*='send-answers']")["href"])
 
     tab = open_tab(lead, edition).text

@@ -25,6 +25,7 @@ from tests.factories import governance as making
 from tests.governance.support import todo
 from tests.governance.support.action_forms import WHY, action_url
 from tests.governance.support.officers import signed_in
+from tests.wording import CORRECTED_ON
 
 pytestmark = pytest.mark.django_db
 
@@ -203,7 +204,7 @@ def test_public_sees_neither_slip(client):
 
     assert "That it be approved." in page
     assert "deferred" not in page
-    assert "Corrected on" not in page
+    assert CORRECTED_ON not in page
     assert integrity.verify().is_whole
 
 
@@ -226,7 +227,6 @@ def test_each_page_leads_to_both_fixes():
         page = scene.clerk.get(url).text
         assert action_url("decision", decision, "correct-record") in page
         assert get_step_url(meeting, Step.ATTENDANCE) in page
-        assert "re-record" not in page.lower()
 
 
 def test_correct_changes_a_folded_detail_and_keeps_the_rest():

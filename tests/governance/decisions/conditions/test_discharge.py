@@ -15,6 +15,7 @@ from governance.decisions.actions import amend, confirm
 from governance.decisions.conditions.actions import discharge as conditions
 from governance.documents import approval_status
 from governance.models import Condition, Decision, Edition, Override
+from governance.overview.next_steps.jobs import Job
 from governance.privacy.erasure import blockers as erasure_blockers
 from governance.states import ConditionState, EditionState, Outcome
 from tests.factories.governance import (
@@ -140,7 +141,7 @@ def test_edition_page_links_to_blocking_condition(send_board, edition, submissio
     assert recorded_condition.text in now
     assert "(Director of Education, by " in now
     assert reverse("governance_admin:act", args=["condition", recorded_condition.pk, "list"]) in now
-    assert "Confirm decision" not in now
+    assert Job.CONFIRM.button not in now
 
 
 @pytest.mark.slow

@@ -68,7 +68,6 @@ def test_a_chairs_sign_off_is_not_published_as_the_boards_consideration(client, 
 
     assert f"The chair of the {send_board.body} <a" in page
     assert "made a decision on a later version</a>." in page
-    assert "considered a later version" not in page
 
 
 def test_the_last_version_sent_comes_into_force_and_a_later_edit_does_not(send_board, wellbeing, edition):

@@ -69,6 +69,7 @@ def test_decision_links_to_its_papers(client, send_board, settings, tmp_path):
     assert "considered this paper" in page
     assert f'href="/meetings/{listed.meeting_id}/papers/1/">Costs</a>' in page
     assert "not about a document" not in page
+    assert "not about a document" in page_of(client, making.record(send_board, making.item(send_board)))
     told = client.get(f"/decisions/{decision.pk}.json").json()["papers"]
     assert told == [{"number": 1, "title": "Costs", "sha256": report.sha256}]
     checkpoints.issue()

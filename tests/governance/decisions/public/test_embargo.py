@@ -32,6 +32,7 @@ from signpost.exports.outline import as_text
 from tests import accounts
 from tests.factories import governance as making
 from tests.governance.support import officers
+from tests.wording import CORRECTED_ON
 
 pytestmark = pytest.mark.django_db
 
@@ -100,8 +101,8 @@ def test_a_wrong_outcome_that_is_fixed_before_confirmation_is_never_public(clien
 
     assert "The outcome will be published when it has been confirmed." in before
     assert making.WORDING in after
-    for text in ("zeppelin", "with conditions", "Corrected on"):
-        assert text not in before + after + export_ledger(tmp_path)
+    for text in ("zeppelin", Outcome.APPROVED_WITH_CONDITIONS.label, CORRECTED_ON):
+        assert text.lower() not in (before + after + export_ledger(tmp_path)).lower()
     assert client.get(slip.get_absolute_url()).status_code == 404
     assert verify.main([str(tmp_path / "ledger.jsonl")]) == 0
 
@@ -125,7 +126,7 @@ def test_wrong_attendance_that_is_fixed_before_confirmation_is_never_public(clie
 
     site = read_public_site(client, item)
     assert "NHS representative: apologies" in site
-    assert "Corrected on" not in site
+    assert CORRECTED_ON not in site
     assert exported_states() == ["present", "apologies"]
 
 
@@ -225,7 +226,7 @@ def test_a_date_corrected_before_publication_is_not_announced_on_the_decision(cl
     page = client.get(making.settle(send_board, decision).get_absolute_url()).text
 
     assert making.WORDING in page
-    assert "Corrected on" not in page
+    assert CORRECTED_ON not in page
 
 
 @pytest.mark.slow

@@ -50,9 +50,7 @@ def test_owner_without_seat_sees_actions_but_no_papers(cast):
     assert "Ask the schools" in first_page
     for text in (nothing, shown):
         assert "Your actions" in text
-        assert "seat" not in text
-        assert "not listed as a member" not in text
-        assert "papers have been published" not in text
+    assert not owner.get(URL).context["reads_papers"]
     action.refresh_from_db()
     assert action.progress == "Two have answered."
 

@@ -48,6 +48,7 @@ def test_home_page_shows_members_next_meeting_and_published_pack(cast, meeting, 
     before = officers.text(client.get("/admin/"))
     papers.publish_papers(meeting=meeting, by=cast.clerk)
 
+    assert "Your next meeting" in before
     assert "Café; Room 1" in before
     assert "pack.pdf" not in before
     assert f"/meetings/{meeting.pk}/pack.pdf" in officers.text(client.get("/admin/"))

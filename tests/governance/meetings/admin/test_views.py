@@ -10,7 +10,9 @@ from django.utils import timezone
 
 from governance.meetings.actions import schedule
 from governance.meetings.minutes.actions import minutes as minutes_actions
+from governance.meetings.papers import notice
 from governance.models import Decision, Meeting
+from governance.overview.next_steps.jobs import Job
 from governance.states import MeetingState
 from governance.ui.meeting_steps import Step, get_step_url
 from governance.ui.record_urls import get_item_url
@@ -109,7 +111,7 @@ def test_bad_input_is_named_and_kept(cast, clerk):
 def test_a_meeting_that_has_not_begun_cannot_be_held(cast, clerk):
     meeting = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=3), by=cast.clerk)
 
-    assert "Mark as held" not in officers.text(clerk.get(page(meeting)))
+    assert Job.MARK_AS_HELD.button not in officers.text(clerk.get(page(meeting)))
     response = clerk.post(reverse("governance_admin:meeting-hold", args=[meeting.pk]), follow=True)
 
     assert "The meeting has not started yet." in officers.text(response)
@@ -129,7 +131,10 @@ def test_a_meeting_is_cancelled_with_a_reason_only(clerk, meeting):
 
 @pytest.mark.slow
 def test_past_meeting_shows_no_papers_deadline(clerk, meeting):
-    assert "The papers were due" not in officers.text(clerk.get(page(meeting)))
+    deadline = notice(meeting)
+
+    assert deadline.is_late
+    assert deadline.sentence not in officers.text(clerk.get(page(meeting)))
 
 
 @pytest.mark.slow

@@ -185,6 +185,7 @@ def test_another_teams_board_gets_the_files_and_sees_later_changes(cast, edition
 
     cover = read_cover(item)
     assert all(text in cover for text in ("Impact (withdrawn on", "Revised (added on", "contact was changed on"))
+    assert "after the papers were issued" in cover
     lead = officers.signed_in(cast.lead)
     url = reverse("governance_admin:record-file", args=["appendix", revised.pk, "file"])
     assert url in lead.get(reverse("governance_admin:submission-papers", args=[submission.pk])).text

@@ -304,10 +304,10 @@ def test_xml_error_gives_the_details(text, because):
 
 
 @given(st.binary(max_size=200))
-def test_arbitrary_bytes_do_not_crash_parser(noise):
+def test_arbitrary_bytes_are_read_as_a_meeting_or_refused(noise):
     for text in (noise, MEETING_XML[:700] + noise, MEETING_XML.replace(b"2.00 pm", noise)):
         with contextlib.suppress(UnreadableInputError):
-            moderngov.read(text)
+            assert isinstance(moderngov.read(text), moderngov.PublishedMeeting)
 
 
 def test_command_prints_summary(elsewhere, tmp_path, capsys):

@@ -20,6 +20,7 @@ from governance.ui.record_urls import get_detail_url
 from signpost.errors import error_codes
 from signpost.exports.outline import as_text
 from tests.factories import governance as making
+from tests.wording import TO_FOLLOW
 
 pytestmark = pytest.mark.django_db
 
@@ -76,7 +77,7 @@ def test_minutes_join_the_pack_once_published_whatever_the_item_is_renamed(
 ):
     agenda.amend_item(agenda_item=item, title="Our record", by=send_board.clerk)
     assert count_packs_with_note(meeting) == 0
-    assert "(to follow)" in as_text(KINDS["agenda"].outline(meeting))
+    assert f"({TO_FOLLOW})" in as_text(KINDS["agenda"].outline(meeting))
     publish_url = reverse("governance_admin:act", args=["meeting", meeting.pk, "publish"])
     assert "are not published" in board_clerk.get(publish_url).text
 

@@ -110,6 +110,7 @@ def test_an_interest_goes_when_its_item_becomes_private(send_board, meeting, mem
 
     text = correct(minutes, by).text
 
+    assert "declared" in minutes.text
     assert "declared" not in text
     assert "no declarations of interest in the public items" in text
 
@@ -120,7 +121,9 @@ def test_minutes_approved_without_them_gain_none_when_corrected(send_board, meet
         del sections[name]
     minutes = approve(write_minutes(meeting=meeting, text=minutes_text.join_sections(sections), by=by), send_board)
 
-    assert "There were no" not in correct(minutes, by).text
+    text = correct(minutes, by).text
+    assert NO_APOLOGIES not in text
+    assert NO_INTERESTS not in text
 
 
 def as_printed(parts):

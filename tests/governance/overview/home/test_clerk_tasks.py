@@ -145,6 +145,7 @@ def test_write_minutes_task_appears_after_a_week(send_board):
     late = hold_meeting(send_board, days_ago=8)
     assert [each.sentence for each in todo.get_tasks(send_board.clerk)] == [f"Write the minutes: {late}"]
     assert todo.get_tasks(send_board.clerk)[0].url.endswith(f"/meeting/{late.pk}/minutes/")
+    assert todo.get_tasks(send_board.clerk)[0].action == "Write minutes"
 
     minutes_actions.write_minutes(meeting=late, text="All came.", by=send_board.clerk)
 

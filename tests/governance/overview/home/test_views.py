@@ -14,6 +14,7 @@ from governance.states import EditionState, Outcome
 from governance.ui.home_tasks import Task
 from signpost.home.tasks import Group
 from tests import accounts
+from tests.factories import governance as making
 from tests.governance.support import approval_rounds, officers, todo
 from tests.governance.support.home_tasks import cast
 
@@ -115,8 +116,19 @@ def test_dashboard_shows_page_differences_after_integrity_check(cast):
     clerk.post(reverse("governance_admin:ledger-verify"))
 
     shown = officers.text(clerk.get(reverse("wagtailadmin_home")))
+    assert "Pages that differ" in shown
     assert "differs from the adopted version of Strategy 2026" in shown
     assert "Integrity check failed" not in shown
+
+
+def test_dashboard_shows_a_failed_integrity_check(cast):
+    cast.lead.name = "Slipped In"
+    making.save_without_ledger(cast.lead)
+    clerk = officers.signed_in(cast.clerk)
+
+    clerk.post(reverse("governance_admin:ledger-verify"), follow=True)
+
+    assert "Integrity check failed" in officers.text(clerk.get(reverse("wagtailadmin_home")))
 
 
 @pytest.mark.parametrize(

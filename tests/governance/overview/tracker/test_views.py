@@ -17,6 +17,7 @@ from governance.core.redaction.actions import withhold
 from governance.documents.actions import editions, reviews
 from governance.meetings.actions import agenda, schedule
 from governance.models import Access, Body, Post, Withholding
+from governance.overview.next_steps.jobs import Job
 from governance.rules.types import Privacy
 from governance.states import Outcome
 from governance.ui import site
@@ -239,7 +240,7 @@ def test_a_plan_with_an_overdue_action_is_late(cast, chair):
     assert "2 things are late" in shown  # the plan has ended, so the next one is late too
     assert f"Plan action: {action.reference} {action.title}" in shown
     assert "2 days late" in shown
-    assert "No action is needed" not in shown
+    assert Job.NOTHING.sentence not in shown
     assert "2 things are late" in sheet[1][0]
     assert sheet[-1][4] == 2
 

@@ -120,6 +120,7 @@ def test_the_task_lasts_for_the_year_after_the_plan(cast, plan):
 @pytest.mark.slow
 def test_a_plan_with_no_priorities_needs_no_outturn(cast, plan, next_plan):
     adopt.bring_due_into_force(by=BY)
+    assert "outturn" in write(cast)
     plan.priority.is_removed = True
     with chain.write_transaction():
         chain.save_with_entry(plan.priority, action="priority.removed", by=BY)

@@ -18,6 +18,7 @@ from tests.governance.privacy.support import erase_row
 from tests.governance.reports.packs import read_pack
 from tests.governance.support import approval_rounds, officers
 from tests.governance.support.approval_rounds import BY, LONG_AGO
+from tests.wording import REVIEWED_BEFORE_PUBLICATION
 
 PRIVATE = ("Quill", "another provider", "stalled")
 
@@ -130,7 +131,7 @@ def test_emails_give_only_its_number(client, plan, risk, mailoutbox, django_capt
     bodies = [email.body for email in mailoutbox if email.to == [risk.owner.email]]
     assert ["Risk 1" in body for body in bodies] == [True, True]
     assert "Risks are never published." in bodies[0]
-    assert "before it is published" not in bodies[0]
+    assert REVIEWED_BEFORE_PUBLICATION not in bodies[0]
     assert not find_private([(email.subject, email.body) for email in mailoutbox])
 
 

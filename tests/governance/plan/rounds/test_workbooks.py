@@ -27,7 +27,14 @@ def test_a_closed_rounds_workbook_stays_the_same_while_the_plans_moves_on(cast, 
     rounds.close_round(round=plan.round, by=cast.lead)
     closed = download(lead, "round-workbook", plan.round)
     assert {"1.1", "Red: off track", "=1+1"} <= set(closed["Progress"][4])
-    assert "Description" not in closed["Approved actions"][3]
+    assert closed["Approved actions"][3] == (
+        "Ref",
+        "Priority",
+        "Action",
+        "Responsible post or team",
+        "Due",
+        "Milestones",
+    )
     assert closed["Measures"][4][1:4] == ("Seen in 18 weeks", 0.4, 0.525)
 
     progress.add_update(action=plan.action, status="green", text="Better", by=cast.lead)

@@ -26,6 +26,7 @@ from tests.localoffer.support import editors
 pytestmark = pytest.mark.django_db
 
 SECRET = "Sam Jones of Elm Street"
+REQUEST_BUTTON = "Request disposal"
 
 
 def client_for(person):
@@ -184,6 +185,7 @@ def test_disposal_batch_is_requested_and_approved(protection, monitoring, seat):
     assert "Nia Nurse" in shown
     assert "retained for 72 months" in shown
     assert "type and hash" in shown
+    assert REQUEST_BUTTON in shown
 
     first.post(
         reverse("governance_admin:disposal-request"),
@@ -250,7 +252,7 @@ def test_an_auditor_reads_and_cannot_choose(seat):
     shown = officers.text(accounts.signed_in("Auditor").get(reverse("governance_admin:disposal")))
 
     assert "Nia Nurse" in shown
-    assert "Request disposal" not in shown
+    assert REQUEST_BUTTON not in shown
 
 
 def test_the_command_reports_what_is_due_without_a_name(seat, protection, capsys):

@@ -21,6 +21,7 @@ from tests.answers import download_status
 from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.factories.governance import BY
+from tests.wording import TO_FOLLOW
 
 pytestmark = pytest.mark.django_db
 
@@ -232,7 +233,7 @@ def test_withheld_file_and_its_name_are_hidden(client, officer, send_board):
 
     assert client.get(url).status_code == 404
     shown = [client.get(each).content.decode() for each in listing_urls]
-    assert not [text for text in shown if "letter.txt" in text or "to follow" in text]
+    assert not [text for text in shown if "letter.txt" in text or TO_FOLLOW in text]
 
 
 def test_withheld_name_is_shown_as_seat(client, officer, send_board):

@@ -233,7 +233,7 @@ def test_hidden_listing_is_not_shown_as_open(editor: Client, sunbeams: Service, 
 
     for row in (listed.select_one("main tbody").text, table.splitlines()[1]):
         assert status in row
-        assert "Open" not in row
+        assert Status.ACTIVE.label not in row
 
 
 def test_confirm_redirects_to_a_safe_next_url(editor: Client, sunbeams: Service) -> None:

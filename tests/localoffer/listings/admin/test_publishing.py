@@ -37,6 +37,7 @@ def test_a_draft_is_previewed_by_editors_and_is_not_public_until_published(edito
     assert documents.service_document(str(draft.pk)) is None
 
     url = reverse("service:edit", args=[draft.pk])
+    assert "Save draft" in editor.get(url).text
     editor.post(url, form_of(editor, url) | PUBLISH)
 
     assert "Brick Club" in client.get(draft.get_absolute_url()).text

@@ -68,6 +68,8 @@ def test_a_notice_replaces_the_dates_after_the_last_known_term(client: Client, s
     assert "13 January" not in page
     assert NO_TERM_DATES in feed["description"]
     assert not feed.events
+    Schedule.objects.update(season=Season.ALL_YEAR)
+    assert "13 January" in client.get(url).text
 
 
 def test_a_search_for_days_after_the_last_known_term_has_a_notice(client: Client, settings) -> None:

@@ -224,7 +224,7 @@ def test_hidden_schools_are_named_and_neither_added_nor_closed():
 
     assert (plan.added, plan.unchanged, plan.gone) == (0, 1, 0)
     assert "left out: 3 to 4." in plan.trouble
-    assert "not in the file" not in plan.trouble
+    assert WITH_BASE["EstablishmentName"] not in plan.trouble
     assert not SchoolImport.objects.get(plan=plan).is_complete
 
 

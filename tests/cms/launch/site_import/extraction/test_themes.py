@@ -69,6 +69,8 @@ def test_suggested_areas_work_on_another_page(theme):
     content = extract_content(make_page(theme, "Portage"), "https://example.org/send/1", area=first.selector)
     assert "Ask your school about Portage" in content.body.get_text()
     assert not any("found automatically" in note for note in content.notes)
+    missed = extract_content(make_page(theme, "Portage"), "https://example.org/send/1", area="#elsewhere")
+    assert any("found automatically" in note for note in missed.notes)
 
 
 @pytest.mark.parametrize("compare", [True, False])

@@ -11,6 +11,7 @@ from governance.models import Document, KeptFile, PriorApproval
 from signpost.hidden_content.forms import TICK
 from tests.governance.support.prior_approvals import build_word_file, get_details, get_download_url
 from tests.governance.support.public_pages import history_url
+from tests.wording import CORRECTED_ON
 
 ADD_URL = reverse("governance_admin:prior-approval-new")
 
@@ -35,7 +36,7 @@ def test_a_text_correction_is_refused_for_a_document_with_no_page(cast, lead, cl
 
     for response in (lead.get(url), lead.post(url, {"reason": "A slip."})):
         assert "Signpost does not hold the text of this document." in response.text
-        assert "Send correction" not in response.text
+        assert 'name="reason"' not in response.text
 
 
 def test_a_document_is_added_returned_corrected_and_published(cast, lead, clerk, client):
@@ -59,7 +60,7 @@ def test_a_document_is_added_returned_corrected_and_published(cast, lead, clerk,
     assert "approved by Full Council" in page
     assert "before this record began" in page
     assert approval.source_url in page
-    assert "Corrected on" not in page
+    assert CORRECTED_ON not in page
     assert client.get(get_download_url(approval)).getvalue() == data
     history = lead.get(reverse("governance_admin:edition", args=[approval.edition_id])).text
     assert reverse("governance_admin:prior-approval", args=[approval.pk]) in history

@@ -1,7 +1,7 @@
 """Taking a draft through bodies that another team runs, where nobody is appointed."""
 
 from dataclasses import replace
-from datetime import timedelta
+from datetime import time, timedelta
 
 import pytest
 from django.urls import reverse
@@ -21,10 +21,11 @@ from governance.meetings.actions import status
 from governance.meetings.admin.import_views import MatchForm
 from governance.meetings.imports.actions import import_meeting
 from governance.meetings.imports.moderngov import PublishedItem, PublishedMeeting
-from governance.models import Decision, LegalKind, Post
+from governance.models import Decision, LegalKind, Post, Terms
 from governance.rules.types import Resolution
 from governance.states import EditionState, MeetingState, Outcome
 from governance.ui.record_urls import get_detail_url
+from signpost.dates import format_time
 from signpost.errors import error_codes
 from tests.factories import governance as making
 from tests.governance.decisions.admin.external.support import (
@@ -40,10 +41,12 @@ from tests.governance.support import officers
 from tests.governance.support.action_forms import submit_action, today
 from tests.governance.support.officers import signed_in
 from tests.governance.support.rejections import assert_rejected
+from tests.wording import USUAL_PROCEDURE
 
 pytestmark = pytest.mark.django_db
 
 MINUTES = "https://democracy.example.org/minutes"
+PROCEDURE = ("quor", USUAL_PROCEDURE, "confirmed", "item 1")
 
 
 @pytest.fixture(scope="module")
@@ -141,7 +144,18 @@ def test_approval_subject_to_a_change_comes_into_force(case, client):
     for url in (decision.get_absolute_url(), reverse("governance:meeting", args=[meeting.pk])):
         page = officers.text(client.get(url)).lower()
         assert MINUTES in page
-        assert [word for word in ("quor", "usual procedure", "confirmed", "historical", "item 1") if word in page] == []
+        assert [word for word in PROCEDURE if word in page] == []
+        assert MeetingState.REPORTED.label.lower() not in page
+
+
+def test_a_board_that_signpost_runs_shows_its_procedure(db, client):
+    board = making.board("Own Board")
+    decision = making.settle(board, making.record(board, making.item(board)))
+
+    assert "Quorum" in officers.text(signed_in(board.clerk, "Governance officer").get(get_detail_url(decision)))
+    urls = (decision.get_absolute_url(), reverse("governance:meeting", args=[decision.agenda_item.meeting_id]))
+    pages = " ".join(officers.text(client.get(url)).lower() for url in urls)
+    assert [word for word in PROCEDURE if word not in pages] == []
 
 
 def test_deferred_draft_is_sent_again_and_referred_back(case):
@@ -365,9 +379,10 @@ def test_terms_leave_out_meeting_procedure(case):
     clerk = signed_in(case.clerk, "Governance officer")
     terms = case.body.terms.get()
     add_url = reverse("governance_admin:terms-new", args=[case.body.pk])
+    labels = [Terms._meta.get_field(name).verbose_name for name in ("quorum", "papers_days", "confirming")]
     for url in (add_url, reverse("governance_admin:record", args=["terms", terms.pk])):
         page = officers.text(clerk.get(url)).lower()
-        assert [words for words in ("quorum", "notice period", "confirmation method") if words in page] == []
+        assert [label for label in labels if label in page] == []
 
     submit_action(
         clerk,
@@ -415,7 +430,12 @@ def test_a_slip_is_not_blamed_on_the_other_teams_minutes(case, client):
     assert "taken from the official record" not in before
     assert "taken from the official record" in after
     assert "minutes were corrected" not in before + after
-    assert "printed minutes" not in after
+
+    board = making.board("Own Board")
+    wrong = making.settle(board, making.record(board, making.item(board, days_ago=2), Outcome.REJECTED))
+    fields = {"kind": Decision.Kind.CORRECTION, "concerns": wrong, "reasons": "Misheard."}
+    right = making.settle(board, making.record(board, making.item(board), **fields))
+    assert "minutes were corrected" in client.get(right.get_absolute_url()).text
 
 
 def test_the_home_page_invents_no_meeting_time(case):
@@ -424,7 +444,7 @@ def test_the_home_page_invents_no_meeting_time(case):
     page = signed_in(case.clerk, "Governance officer").get("/admin/").text
 
     assert "Another team publishes the agenda" in page
-    assert "midnight" not in page
+    assert format_time(time.min) not in page
 
 
 def test_correction_counts_from_when_it_was_recorded(case):

@@ -83,9 +83,9 @@ def test_each_officer_gets_the_next_task_and_the_amended_text_goes_forward(
 ):
     decision, chair = approve(cast, edition), officers.signed_in(cast.chair)
     url = tasks(cast.lead)["Make the changes"]
-    editor = lead.get(reverse("wagtailadmin_pages:edit", args=[edition.page_id])).text
-    assert "cannot edit" not in editor
-    assert "Save and continue to send changes" in editor
+    editor = lead.get(reverse("wagtailadmin_pages:edit", args=[edition.page_id]))
+    assert not editor.context["locked_for_user"]
+    assert "Save and continue to send changes" in editor.text
 
     write(cast, edition, f"<p>{CHANGED}</p>")
     with django_capture_on_commit_callbacks(execute=True):

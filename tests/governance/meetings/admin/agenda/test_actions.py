@@ -75,7 +75,7 @@ def test_item_is_made_private_with_public_title_and_summary(clerk, upcoming_meet
     rejected = post_action(
         clerk, item, "make-exempt", access="exempt", public_title="A contract", closed_reason="Prices"
     )
-    assert "Schedule 12A" not in empty
+    assert "exempt_paragraph" not in rejected.context["form"].fields
     assert rejected.context["form"].has_error("access", "invalid_choice")
     assert 'value="A contract"' in officers.text(rejected)
 

@@ -21,6 +21,7 @@ def module_data(quorate_board_data):
 def test_the_papers_go_out_from_the_meetings_page(clerk, upcoming_meeting):
     shown = officers.text(clerk.get(page(upcoming_meeting)))
     assert "The papers are due on" in shown
+    assert "Publish agenda and papers" in shown
 
     post_action(clerk, upcoming_meeting, "publish", short_notice_reason="")
 

@@ -101,5 +101,6 @@ def test_forms_and_email_name_the_other_copies(paper, later_item, by, mailoutbox
         assert f"paper 1 of {later_item.meeting}" in text
         assert "in the document library" in text
         assert "Quill" not in text
+    assert "identical" in forms[0]
     assert "Case notes" in forms[0]
     assert "Case notes" not in email

@@ -11,6 +11,7 @@ from governance.approvals.workshops import actions as workshop_actions
 from governance.documents.actions import implications
 from governance.models import StakeholderGroup
 from governance.overview.editions.admin.facts import SharedFacts
+from governance.overview.next_steps.jobs import Job
 from tests.governance.support import approval_rounds
 from tests.governance.support.edition_page import module_data, page, read_step, tab
 from tests.governance.support.implications import build_statement
@@ -48,7 +49,7 @@ def test_the_main_button_leads_through_each_task_to_submission(cast, lead, editi
         "Papers": "Optional",
         "Check and submit": "Not ready",
     }
-    assert "workshop-held_on" not in lead.get(tab(edition, "submit")).text
+    assert "held_on" not in lead.get(tab(edition, "submit")).text
 
     follow_main_button(lead, edition, held_on=timezone.localdate())
     follow_main_button(lead, edition, held_on=timezone.localdate(), organisations="NHS", shared_priorities="Help")
@@ -68,7 +69,7 @@ def test_the_main_button_leads_through_each_task_to_submission(cast, lead, editi
 def test_a_future_workshop_is_not_offered_for_completion(cast, lead, edition, route):
     workshop_actions.plan_workshop(edition=edition, held_on=timezone.localdate() + timedelta(days=7), by=cast.lead)
 
-    assert "Complete workshop" not in read_step(lead, edition)
+    assert Job.COMPLETE_WORKSHOP.button not in read_step(lead, edition)
     assert read_statuses(lead, edition)["Check and submit"] == "Not ready"
 
 

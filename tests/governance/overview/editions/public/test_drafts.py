@@ -18,6 +18,7 @@ from governance.states import EditionState, Outcome
 from tests.factories.governance import recent_start_time, record_decision
 from tests.governance.support.approval_rounds import BY, adopt, boards, decide, document, draft, submit
 from tests.governance.support.public_pages import text_at
+from tests.wording import IN_DEVELOPMENT
 
 pytestmark = pytest.mark.django_db
 
@@ -68,9 +69,17 @@ def test_a_referred_back_draft_stays_listed_with_the_decision(client, cast):
 
     for url in ("/strategies/", HISTORY_URL):
         html = client.get(url).text
-        assert "In development: Strategy 2026" in html
+        assert f"{IN_DEVELOPMENT}: Strategy 2026" in html
         assert "Stopped" not in html
         assert f'href="{referral.get_absolute_url()}"' in html
+
+
+def test_a_rejected_draft_has_stopped(client, cast):
+    edition = draft(cast, TEXT)
+    submit(cast, edition)
+    rejection = decide(cast, edition, Outcome.REJECTED)
+
+    assert "Stopped" in client.get(rejection.get_absolute_url()).text
 
 
 def test_index_starts_with_the_strategy_and_shows_its_progress(client, cast):

@@ -8,6 +8,7 @@ from django.urls import reverse
 
 from governance.approvals.actions.submit import withdraw_edition
 from governance.documents.actions import reviews
+from governance.overview.next_steps.jobs import Job
 from governance.plan import measures, selectors
 from governance.plan.actions import content, progress, years
 from governance.plan.admin.navigation import detail_url
@@ -113,7 +114,7 @@ def test_an_ended_year_is_not_offered_a_review_with_no_changes(cast, old):
         page = client.get(reverse("governance_admin:edition", args=[old.year.edition_id])).text
 
     assert get_url(old.year) in page
-    assert "Close review" not in page
+    assert Job.CLOSE_REVIEW.button not in page
 
 
 @pytest.mark.parametrize("is_approved", [False, True])

@@ -106,7 +106,7 @@ def test_only_the_lead_reviews_from_the_row(lead, plan, send, url):
         assert text not in page.text
 
     page = lead.get(url)
-    assert "Unreviewed" in page.text
+    assert all(text in page.text for text in ("Unreviewed", "Update progress", "Change owner"))
     review = lead.get(find_link(page, "Review update"))
     returned = lead.post(find_link(review, "Return to owner"), {"reason": "Say more."}, follow=True)
     assert [row.reporting for row in returned.context["rows"]] == ["update_due", "returned"]

@@ -16,6 +16,7 @@ from signpost.exports.outline import Table
 from tests.errors import raises_code
 from tests.form_values import get_shown_values
 from tests.governance.support import officers
+from tests.wording import REVIEWED_BEFORE_PUBLICATION
 
 
 def test_the_next_round_opens_on_the_same_day_with_one_email_for_each_owner(cast, lead, plan, sent_emails):
@@ -32,6 +33,7 @@ def test_the_next_round_opens_on_the_same_day_with_one_email_for_each_owner(cast
     assert email.to == ["nia@example.org"]
     link = selectors.get_open_round(plan.year).links.get().get_private_url()
     assert all(text in email.body for text in ("1.2 Speech & language", "Seen in 18 weeks", link))
+    assert REVIEWED_BEFORE_PUBLICATION in email.body
     assert email.body.splitlines()[-1] == get_letterhead(None).name
 
 
