@@ -9,6 +9,7 @@ from django.db import transaction
 from wagtail.models import Page, Site
 
 from localoffer.lib.markdown_blocks import MarkdownConverter
+from localoffer.lib.safe_markdown import to_html
 from localoffer.models import (
     AgePage,
     ChangeRule,
@@ -29,6 +30,7 @@ from localoffer.models import (
 )
 from localoffer.models.schedules import TO_CONFIRM
 from localoffer.providers.editable_fields import FIELDS
+from signpost.pages.indexing import skip_wagtail_indexing
 from signpost.resources import package_path
 
 DATA = package_path("localoffer", "data")
@@ -159,7 +161,7 @@ def _build_young_people_topics() -> Iterator[YoungPeopleTopicPage]:
     for fields in _read_yaml("young_people.yaml")["pages"]:
         topic = Term.everything.of("topic").filter(code=fields.pop("topic", "")).first()
         sections = [
-            {"type": "section", "value": section | {"text": MarkdownConverter().rich_text(section["text"])}}
+            {"type": "section", "value": section | {"text": MarkdownConverter().rich_text(to_html(section["text"]))}}
             for section in fields.pop("sections")
         ]
         yield YoungPeopleTopicPage(topic=topic, sections=sections, **fields)
@@ -170,7 +172,8 @@ def _get_or_create_child(parent: Page, page: Page) -> Page:
     existing = parent.get_children().filter(slug=page.slug).first()
     if existing is not None:
         return existing
-    parent.add_child(instance=page)
+    with skip_wagtail_indexing():  # saving its first revision indexes it
+        parent.add_child(instance=page)
     revision = page.save_revision()
     if page.live:
         revision.publish()

@@ -7,6 +7,7 @@ from cms.starter.selectors import find_page
 from localoffer.guides.body_reader import BodyReader
 from localoffer.guides.importer import parse_guide
 from localoffer.imports.term_mapping import Terms
+from localoffer.lib.safe_markdown import to_html
 from localoffer.models import GuidePage, GuideTerm, KeyGuide, Term
 
 # The front matter that is stored under another name.
@@ -21,8 +22,9 @@ def read_values(file: StarterFile, terms: Terms) -> dict[str, Any]:
     elif file.kind == "topics":
         values = _read_topic(file.fields)
     else:
-        values = {name: file.fields[name] for name in ("title", "introduction", "body")}
-    blocks = BodyReader(file.folder).blocks(values["body"])
+        values = {name: file.fields[name] for name in ("title", "introduction")}
+        values["body"] = to_html(file.fields["body"])
+    blocks = BodyReader(file.folder).split_html(values["body"])
     if file.kind == "translations":
         blocks.insert(0, _build_translation_notice(file.fields["notice"]))
     return values | {"body": blocks}
@@ -36,7 +38,8 @@ def _build_translation_notice(notice: str) -> dict[str, Any]:
 
 
 def _read_topic(fields: dict[str, Any]) -> dict[str, Any]:
-    values = {name: fields.get(name, "") for name in ("title", "summary", "illustration", "body")}
+    values = {name: fields.get(name, "") for name in ("title", "summary", "illustration")}
+    values["body"] = to_html(fields["body"])
     values["key_guides"] = build_key_guides(fields["guides"])
     return values | read_subject(fields)
 

@@ -13,7 +13,7 @@ from wagtail.images.blocks import ImageChooserBlock
 from localoffer.guides.files import UnreadableFileError, import_document, import_image
 from localoffer.imports.exceptions import InvalidRowError
 from localoffer.lib.markdown_blocks import MarkdownConverter, RawBlock
-from localoffer.lib.safe_markdown import to_html, validate_markdown
+from localoffer.lib.safe_markdown import to_bounded_html
 from localoffer.lib.text import strip_control_characters
 from localoffer.models import GuidePage
 from signpost.inputs import bounded_readers
@@ -80,11 +80,13 @@ class BodyReader(MarkdownConverter):
         raise ValueError(f"“{block.name or block.label}” has the wrong structure")
 
     def _nested_text(self, text: str) -> str:
-        if errors := validate_markdown(text):
-            raise ValueError(f"the text {errors[0]}")
-        if "<img" in to_html(text):
+        try:
+            html = to_bounded_html(strip_control_characters(text))
+        except LimitError as error:
+            raise ValueError(f"the text {error}") from None
+        if "<img" in html:
             self.problems.append(f"the image in “{text[:40]}” cannot go inside another block")
-        return self.rich_text(strip_control_characters(text))
+        return self.rich_text(html)
 
     def _table(self, block: TypedTableBlock, data: dict[str, Any]) -> dict[str, Any]:
         text = block.child_blocks["text"]

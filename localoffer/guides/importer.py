@@ -21,7 +21,7 @@ from localoffer.imports.exceptions import InvalidRowError
 from localoffer.imports.term_mapping import Terms, vocabularies_for
 from localoffer.imports.values.text import collapse_whitespace
 from localoffer.lib.guide_body import write_body
-from localoffer.lib.safe_markdown import validate_markdown
+from localoffer.lib.safe_markdown import to_bounded_html
 from localoffer.lib.text import strip_control_characters
 from localoffer.models import GuideIndexPage, GuideKind, GuideLetter, GuidePage, GuideService, GuideTerm, Service
 from signpost.blocks.links import convert_to_references, store_page_references
@@ -70,7 +70,7 @@ class MissingIndexPageError(ActionError):
 
 @dataclass(slots=True)
 class Guide:
-    """A parsed guide file.
+    """A parsed guide file. The body in `values` is HTML.
 
     `unknown` holds (field, name) for each unrecognised need, topic or listing. `services` is None if the file has no
     such field, which keeps the editor's choice.
@@ -101,7 +101,7 @@ def import_guides(folder: Path, *, say: Callable[[str], None] = lambda line: Non
             guide = parse_guide(path.stem, _read_markdown(path), terms)
             reader = BodyReader(folder)
             with batch_transaction():
-                guide.values["body"] = reader.blocks(guide.values["body"])
+                guide.values["body"] = reader.split_html(guide.values["body"])
                 status = _publish(guide, index_page, terms)
         except InvalidRowError as error:
             outcome.refused += 1
@@ -163,7 +163,6 @@ def parse_guide(slug: str, text: str, terms: Terms) -> Guide:
         # Ignoring a field such as "draft" could publish a guide that is not ready.
         reason = "is not a guide field" if len(unknown) == 1 else "are not guide fields"
         raise InvalidRowError(", ".join(unknown), reason, code="unknown_field")
-    body = MARKER_WITH_NO_BREAK_SPACE.sub(r"\1 ", match["body"].replace("\r\n", "\n").replace("\x00", ""))
     guide = Guide(
         slug,
         {
@@ -178,23 +177,30 @@ def parse_guide(slug: str, text: str, terms: Terms) -> Guide:
             "review_by": _parse_date(front, "review_by"),
             "looked_after_by": _parse_text(front, "owner", 200),
             "letter": _parse_choice(front, "letter", GuideLetter.values),
-            "body": body.strip() + "\n",
         },
         *_match_terms(front, terms),
     )
     for name in ("title", "summary"):
         if not guide.values[name]:
             raise InvalidRowError(name, "is missing", code="required")
-    if not guide.values["body"].strip():
-        raise InvalidRowError("body", "is empty", code="required")
-    if errors := validate_markdown(guide.values["body"]):
-        raise InvalidRowError("body", errors[0], code="limit_exceeded")
+    guide.values["body"] = _render_body(match["body"])
     if "services" in front:
         slugs = dict.fromkeys(_parse_text_list(front, "services"))
         listings = Service.objects.in_bulk(slugs, field_name="slug")
         guide.services = [listings[name] for name in slugs if name in listings]
         guide.unknown += [("services", name) for name in slugs if name not in listings]
     return guide
+
+
+def _render_body(text: str) -> str:
+    text = text.replace("\r\n", "\n").replace("\x00", "")
+    text = MARKER_WITH_NO_BREAK_SPACE.sub(r"\1 ", text).strip()
+    if not text:
+        raise InvalidRowError("body", "is empty", code="required")
+    try:
+        return to_bounded_html(text + "\n")
+    except LimitError as error:
+        raise InvalidRowError("body", str(error), code=error.code) from None
 
 
 def _parse_front_matter(text: str) -> dict[Any, Any]:

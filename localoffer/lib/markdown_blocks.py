@@ -10,7 +10,8 @@ from typing import Any
 from bs4 import BeautifulSoup, Tag
 from django.utils.html import strip_tags
 
-from localoffer.lib.safe_markdown import to_html, validate_markdown
+from localoffer.lib.safe_markdown import to_bounded_html
+from signpost.inputs.limits import LimitError
 
 RawBlock = dict[str, Any]
 
@@ -31,11 +32,18 @@ class MarkdownConverter:
         return None
 
     def blocks(self, text: str) -> list[RawBlock]:
-        if validate_markdown(text):
+        """Convert Markdown. Text that exceeds a limit is kept as it was typed."""
+        try:
+            html = to_bounded_html(text)
+        except LimitError:
             lines = "<br/>".join(escape(line) for line in text.splitlines())
             return _with_ids([{"type": "paragraph", "value": f"<p>{lines}</p>"}])
+        return self.split_html(html)
+
+    def split_html(self, html: str) -> list[RawBlock]:
+        """Return the blocks of Markdown that `safe_markdown` has rendered."""
         result: list[RawBlock] = []
-        for element in _top_level(_parse(text)):
+        for element in _top_level(_parse(html)):
             for block in self._convert(element):
                 if result and block["type"] == result[-1]["type"] == "paragraph":
                     result[-1]["value"] += "\n" + block["value"]
@@ -43,9 +51,9 @@ class MarkdownConverter:
                     result.append(block)
         return _with_ids(result)
 
-    def rich_text(self, text: str) -> str:
-        """Return Markdown as the HTML of a single rich text value."""
-        soup = _parse(text)
+    def rich_text(self, html: str) -> str:
+        """Return rendered Markdown as a single rich text value."""
+        soup = _parse(html)
         for image in soup.find_all("img"):
             _keep_reference(image)
         _simplify(soup)
@@ -73,8 +81,8 @@ class MarkdownConverter:
         return block
 
 
-def _parse(text: str) -> BeautifulSoup:
-    soup = BeautifulSoup(to_html(text), "html.parser")
+def _parse(html: str) -> BeautifulSoup:
+    soup = BeautifulSoup(html, "html.parser")
     for tag in soup.find_all(list(RENAMED_TAGS)):
         tag.name = RENAMED_TAGS[tag.name]
     return soup

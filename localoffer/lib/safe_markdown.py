@@ -12,6 +12,8 @@ from markdown_it.rules_block import StateBlock
 from markdown_it.rules_core import StateCore
 from markdown_it.token import Token
 
+from signpost.inputs.limits import LimitError
+
 TAGS = {
     "p", "br", "h1", "h2", "h3", "h4", "h5", "h6", "ul", "ol", "li", "strong", "em", "b", "i", "a", "blockquote",
     "code", "pre", "hr", "table", "caption", "thead", "tbody", "tr", "th", "td", "img", "sup", "sub", "s",
@@ -84,7 +86,7 @@ def _create_parser(env: Any) -> Markdown:
     return parser
 
 
-# The parser drops anything nested deeper than `maxNesting`, so it must be above what `validate_markdown()` allows.
+# The parser drops anything nested deeper than `maxNesting`, so it must be above what `to_bounded_html()` allows.
 MAX_NESTING = 2 * MAX_LIST_DEPTH + MAX_QUOTE_DEPTH + 5
 PARSER = MarkdownIt("commonmark", {"maxNesting": MAX_NESTING}).enable("table").use(_accept_common_mistakes)
 STRICT_PARSER = MarkdownIt("commonmark", {"maxNesting": MAX_NESTING}).enable("table")
@@ -92,27 +94,41 @@ STRICT_PARSER = MarkdownIt("commonmark", {"maxNesting": MAX_NESTING}).enable("ta
 
 def to_html(text: str, parser: MarkdownIt = PARSER) -> str:
     """Return `text` as HTML with only the tags above. Images still have their original `src`."""
-    return nh3.clean(parser.render(text), tags=TAGS, attributes=ATTRIBUTES, url_schemes=SCHEMES, link_rel=None)
+    return _sanitise(parser.render(text))
 
 
-def validate_markdown(text: str) -> list[str]:
-    """Return the limits that `text` exceeds, as messages."""
+def to_bounded_html(text: str) -> str:
+    """Return `to_html(text)` for text that someone else wrote. Raise LimitError if it exceeds a limit."""
     if "`" * (MAX_BACKTICKS + 1) in text:
-        return [f"has more than {MAX_BACKTICKS} backticks in a row"]
+        raise LimitError(f"has more than {MAX_BACKTICKS} backticks in a row")
     if text.count("[") > MAX_BRACKETS:
-        return [f"has more than {MAX_BRACKETS:,} square brackets"]
+        raise LimitError(f"has more than {MAX_BRACKETS:,} square brackets")
+    tokens = PARSER.parse(text)
+    _check_nesting(tokens)
+    html = _sanitise(PARSER.renderer.render(tokens, PARSER.options, {}))
+    _check_depth(html)
+    return html
+
+
+def _sanitise(html: str) -> str:
+    return nh3.clean(html, tags=TAGS, attributes=ATTRIBUTES, url_schemes=SCHEMES, link_rel=None)
+
+
+def _check_nesting(tokens: list[Token]) -> None:
     quotes = lists = 0
-    for token in PARSER.parse(text):
+    for token in tokens:
         quotes += token.nesting if token.tag == "blockquote" else 0
         lists += token.nesting if token.tag in ("ul", "ol") else 0
         if quotes > MAX_QUOTE_DEPTH:
-            return ["has too many quotations within quotations"]
+            raise LimitError("has too many quotations within quotations")
         if lists > MAX_LIST_DEPTH:
-            return [f"has lists nested more than {MAX_LIST_DEPTH} levels deep"]
+            raise LimitError(f"has lists nested more than {MAX_LIST_DEPTH} levels deep")
+
+
+def _check_depth(html: str) -> None:
     depth = 0
-    for closes, name in _TAG.findall(to_html(text)):
+    for closes, name in _TAG.findall(html):
         if name not in ("br", "hr", "img"):
             depth += -1 if closes else 1
         if depth > MAX_HTML_DEPTH:
-            return [f"has formatting nested more than {MAX_HTML_DEPTH} levels deep"]
-    return []
+            raise LimitError(f"has formatting nested more than {MAX_HTML_DEPTH} levels deep")

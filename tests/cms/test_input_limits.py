@@ -159,9 +159,11 @@ def test_front_matter_over_a_limit_is_rejected(front, message):
 
 
 def test_markdown_that_cannot_be_rendered_quickly_is_rejected():
-    assert "nested more than 40" in safe_markdown.validate_markdown("- " * 2_000 + "item")[0]
-    assert "backticks" in safe_markdown.validate_markdown("`" * 20_000)[0]
-    assert not safe_markdown.validate_markdown("- " * 60 + "\n\n- one\n    - two\n\n```\ncode\n```")
+    with pytest.raises(limits.LimitError, match="nested more than 40"):
+        safe_markdown.to_bounded_html("- " * 2_000 + "item")
+    with pytest.raises(limits.LimitError, match="backticks"):
+        safe_markdown.to_bounded_html("`" * 20_000)
+    assert "<li>two</li>" in safe_markdown.to_bounded_html("- " * 60 + "\n\n- one\n    - two\n\n```\ncode\n```")
 
 
 @pytest.mark.django_db

@@ -12,7 +12,7 @@ from wagtail.models import Revision
 from localoffer.guides.importer import import_guides, parse_guide
 from localoffer.imports.exceptions import InvalidRowError
 from localoffer.imports.term_mapping import Terms
-from localoffer.lib.safe_markdown import validate_markdown
+from localoffer.lib.safe_markdown import to_bounded_html
 from localoffer.models import GuidePage, Term, TermMapping
 from localoffer.search import documents
 from search.models import Note
@@ -193,7 +193,7 @@ def test_pathological_markdown_is_rejected(tmp_path: Path, body: str, reason: st
 
 
 def test_many_links_are_allowed() -> None:
-    assert validate_markdown("[a link](https://example.org/)\n" * 500) == []
+    assert to_bounded_html("[a link](https://example.org/)\n" * 500).count("<a ") == 500
 
 
 @settings(max_examples=examples(100), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
@@ -251,7 +251,7 @@ def test_front_matter_is_read_as_typed() -> None:
 
     assert (values["title"], values["summary"], values["max_age"]) == ("No", "1.10", 16)
     assert values["also_called"] == ["0300", "10:30"]
-    assert values["body"] == "## Apply\n- Ask\n"
+    assert values["body"] == "<h2>Apply</h2>\n<ul>\n<li>Ask</li>\n</ul>\n"
 
 
 @pytest.mark.parametrize(
