@@ -29,6 +29,7 @@ from cms.models import HomePage, PrivacySettings, StandardPage, StrategiesPage
 from cms.news.actions import get_or_create_index
 from cms.repairs.run import repair_old_data
 from signpost.background.locks import distributed_lock
+from signpost.caching import table_versions
 
 LOCK_ID = 0x5EA2C8
 LOCK_SECONDS = 3600
@@ -58,7 +59,7 @@ def set_up(report: Report, *, accept_lost_files: bool = False) -> None:
         raise ValidationError(lost_files.describe_loss(lost_folders), code="lost_files")
     for folder in lost_folders:
         lost_files.accept_loss(folder)
-    with ThreadPoolExecutor(max_workers=1) as pool:
+    with ThreadPoolExecutor(max_workers=1) as pool, table_versions.ignore_other_writers():
         collecting = pool.submit(static_files.collect)  # compression can use another core
         create_initial_data(report)
         report("static files")

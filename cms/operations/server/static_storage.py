@@ -29,11 +29,12 @@ class StaticStorage(CompressedManifestStaticFilesStorage):
     )
 
     def compress_files(self, paths: set[str]) -> Iterator[tuple[str, str]]:
-        """Compress Wagtail's admin files quickly. The best compression would take most of `collectstatic`'s time."""
+        """Use the best compression, which is slow, only for the hashed copies of the public site's files."""
         admin_paths = {path for path in paths if path.startswith("wagtail")}
-        yield from super().compress_files(paths - admin_paths)
+        quick_paths = admin_paths | (paths & self.hashed_files.keys())
+        yield from super().compress_files(paths - quick_paths)
         compressor = QuickCompressor(quiet=True)
-        for path in filter(compressor.should_compress, admin_paths):
+        for path in filter(compressor.should_compress, quick_paths):
             for compressed in compressor.compress(self.path(path)):
                 yield path, path + Path(compressed).suffix
 

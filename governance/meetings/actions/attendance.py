@@ -51,7 +51,7 @@ def record_attendance(
     `came_back` lists further periods after the member left. `in_place_of` is the member a substitute attended for.
     """
     with chain.write_transaction():
-        meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
+        meeting = Meeting.objects.select_for_update().select_related("body").get(pk=meeting.pk)
         periods = (AttendancePeriod(arrived_at, left_at), *came_back)
         errors = validate_attendance(meeting=meeting, by=by) + validate_member_on_date(meeting, membership)
         errors += _validate_substitute(meeting, membership, state, in_place_of)
@@ -259,6 +259,8 @@ def _validate_confirmed_unchanged(meeting: Meeting, confirmed: dict[AgendaItem, 
 
     If an item has no recorded time, a member who counted for it may have left since, so that is allowed.
     """
+    if not confirmed:
+        return []
     attendees = {entry.person for entry in attendance_rules.of_meeting(meeting)}
     errors: list[str] = []
     for item, then in confirmed.items():

@@ -19,8 +19,10 @@ def test_imported_script_has_hashed_url(tmp_path):
     assert f'from "./{imported.name}"' in script.read_text()
 
 
-def test_only_admin_files_get_the_quick_compression(tmp_path):
-    storage, qualities = StaticStorage(location=tmp_path), {"cms/site.js": 11, "wagtailadmin/js/core.js": 5}
+def test_only_the_public_sites_hashed_files_get_the_best_compression(tmp_path):
+    storage = StaticStorage(location=tmp_path)
+    storage.hashed_files = {"cms/site.js": "cms/site.123.js"}
+    qualities = {"cms/site.123.js": 11, "cms/site.js": 5, "wagtailadmin/js/core.123.js": 5}
     for name in qualities:
         with open(find("cms/site.js"), "rb") as file:
             storage.save(name, file)
