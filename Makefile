@@ -52,13 +52,13 @@ bytecode:
 
 setup: $(VENV)/installed ## Install into .venv
 
+# A newcomer needs only one web process.
+run: export WEB_WORKERS ?= 1
 run: ## Install, set up, load the demo data once and serve it on PORT (8000)
 	@echo "The first run installs Signpost and loads the demo. Later runs are quicker."
 	@$(MAKE) --silent -j2 setup bytecode
 	@echo "Setting up the site."
-	@$(BIN)/python manage.py demo --set-up --verbosity 2 --skip-checks
-	@echo "Starting the server."
-	@$(BIN)/python manage.py serve --port $(PORT)
+	@$(BIN)/python manage.py serve --demo --port $(PORT) --skip-checks
 
 dev: setup ## Serve with DEBUG and reload
 	@$(BIN)/python manage.py set_up

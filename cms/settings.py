@@ -412,6 +412,10 @@ LOGGING = {
         "elastic_transport": {"level": "ERROR"},
         # It warns of unreadable characters even in an empty file, and does not say which file.
         "bs4.dammit": {"level": "ERROR"},
+        # It warns while it lists the fonts, the first time that it is imported.
+        "matplotlib.font_manager": {"level": "ERROR"},
+        # Without HarfBuzz-Subset, it warns for each font of each PDF, although the PDF is sound.
+        "weasyprint": {"level": "ERROR"},
     },
 }
 

@@ -1,5 +1,7 @@
 """The file formats in which an outline can be downloaded."""
 
+import io
+from contextlib import redirect_stdout
 from dataclasses import dataclass
 from functools import cache
 from importlib import import_module
@@ -17,14 +19,7 @@ class FileFormat:
     module: str
 
     def is_available(self) -> bool:
-        try:
-            import_module(self.module)
-        except OSError as error:
-            # A system library that fails to load, such as Pango, sets no errno. A missing or unreadable file does.
-            if error.errno is not None:
-                raise
-            return False
-        return True
+        return can_import(self.module)
 
     def render(self, outline: Outline, letterhead: Letterhead) -> bytes:
         return import_module(self.module).render(outline, letterhead)
@@ -39,6 +34,27 @@ FORMATS: dict[str, FileFormat] = {
 
 
 @cache
+def can_import(module: str) -> bool:
+    """Return whether the module's system libraries are installed. Python would retry a failed import every time."""
+    try:
+        import_module(module)
+    except OSError as error:
+        # A system library that fails to load, such as Pango, sets no errno. A missing or unreadable file does.
+        if error.errno is not None:
+            raise
+        return False
+    return True
+
+
+def load_formats() -> dict[str, str]:
+    """Return `available_formats()`, without the notice that WeasyPrint prints if Pango is missing.
+
+    Call it before starting threads, whose output would be lost too.
+    """
+    with redirect_stdout(io.StringIO()):
+        return available_formats()
+
+
 def available_formats() -> dict[str, str]:
     """Return the label of each format that this server can produce, by extension."""
     return {

@@ -2,14 +2,13 @@
 
 import os
 import secrets
-from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
+from copy import copy
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
 from django.conf import settings
-from django.contrib.auth.hashers import make_password
+from django.contrib.auth.hashers import get_hasher, make_password
 from django.contrib.auth.models import Group
 
 from cms.accounts.audit import record_invitation
@@ -54,21 +53,20 @@ ACCOUNTS = (
 )
 
 
-@contextmanager
-def create_accounts() -> Iterator[None]:
-    """Create any missing accounts. Their random passwords are hashed on another core while the block runs."""
+def create_accounts() -> None:
+    """Create any missing accounts, with random passwords."""
     users = [_get_or_create_user(account) for account in ACCOUNTS]
     passwords = {user.email: secrets.token_urlsafe(12) for user in users if not user.password}
-    with ThreadPoolExecutor(max_workers=1) as pool:
-        hashes = pool.map(make_password, passwords.values())
-        try:
-            yield
-        except BaseException:
-            pool.shutdown(cancel_futures=True)  # so that Ctrl+C need not wait for the rest
-            raise
     _save_passwords(read_passwords() | passwords)
-    for email, hashed in zip(passwords, hashes, strict=True):
-        User.objects.filter(email=email).update(password=hashed)
+    for email, password in passwords.items():
+        User.objects.filter(email=email).update(password=_hash_quickly(password))
+
+
+def _hash_quickly(password: str) -> str:
+    """Hash a password that is too random to guess, so needs no stretching. Django hashes it in full at first sign-in."""
+    hasher: Any = copy(get_hasher())
+    hasher.iterations = 1
+    return make_password(password, hasher=hasher)
 
 
 def _get_or_create_user(account: Account) -> User:

@@ -33,6 +33,7 @@ from localoffer.imports.actions.run import import_services
 from localoffer.models import GuidePage, PromotedResult, SchoolTerm, Source
 from search.indexing import outbox
 from signpost.caching import table_versions
+from signpost.exports.formats import load_formats
 from signpost.mail import mute_notifications
 from signpost.resources import package_path
 from signpost.settable_clock import today
@@ -49,6 +50,7 @@ def load(report: Callable[[str], None]) -> bool:
     """Load the demo, calling `report` with the name of each step. Return False if it was already loaded."""
     if SiteSettings.for_default_site().demonstration:
         return False
+    load_formats()
     steps = {
         "postcodes and places": _load_area,
         "listings": _load_directory,
@@ -59,7 +61,8 @@ def load(report: Callable[[str], None]) -> bool:
     }
     with outbox.defer_indexing(), table_versions.ignore_other_writers():
         # One transaction, so that an interrupted load can start again. It also saves hundreds of commits.
-        with transaction.atomic(), accounts.create_accounts():
+        with transaction.atomic():
+            accounts.create_accounts()
             for name, step in steps.items():
                 report(name)
                 step()

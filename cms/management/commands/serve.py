@@ -37,6 +37,7 @@ class Command(BaseCommand):
         parser.add_argument("--threads", type=int, default=4, metavar="N", help="Threads in each process. Default: 4.")
         parser.add_argument("--no-worker", action="store_true", help="Do not start the background worker.")
         parser.add_argument("--set-up", action="store_true", help="Run set_up first, as a container does.")
+        parser.add_argument("--demo", action="store_true", help="Run set_up and load the demo first, as make run does.")
 
     def handle(
         self, *args: Any, host: str, port: int, workers: int, threads: int, no_worker: bool, **options: Any
@@ -46,6 +47,8 @@ class Command(BaseCommand):
         try:
             if options.get("set_up"):
                 startup.run_set_up()
+            if options["demo"]:
+                startup.run_demo(port)
             startup.check_set_up()
             application = startup.load_application()
             listener = startup.listen(host, port)
@@ -53,7 +56,7 @@ class Command(BaseCommand):
             raise CommandError(str(error), returncode=2) from error
         port = listener.getsockname()[1]  # the system chooses one for --port 0
         startup.use_port_in_links(port)
-        warm_up()
+        warm_up(say=self.stdout.write)
         connections.close_all()  # forked processes must not share a connection
         logging.getLogger("signpost.access").setLevel(logging.INFO)
         logging.getLogger("django.request").setLevel(logging.ERROR)  # the access log already has each 4xx response

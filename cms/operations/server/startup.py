@@ -6,6 +6,7 @@ import os
 import socket
 import subprocess
 import sys
+from collections.abc import Callable
 from importlib import import_module
 from math import ceil
 from pathlib import Path
@@ -26,12 +27,14 @@ from cms.bootstrap import static_files
 from cms.operations.server.proxy import ProxyHeaders
 from search.backends import embedded_engine
 from search.preloading import preload_models
-from signpost.exports.formats import available_formats
+from signpost.exports.formats import load_formats
 
 _CGROUP = Path("/sys/fs/cgroup")
 _NO_LIMIT = ("max", "-1")
 CONNECTION_MAX_AGE_SECONDS = 600
 SET_UP_COMMAND = (sys.executable, "-m", "signpost", "set_up", "--verbosity=2", "--skip-checks")
+DEMO_COMMAND = (sys.executable, "-m", "signpost", "demo", "--set-up", "--verbosity=2", "--skip-checks")
+PDF_PACKAGES = "libpango-1.0-0 libpangoft2-1.0-0 libharfbuzz-subset0 fonts-liberation fonts-noto-core"
 # Between them, these need the spelling lists, the calendar, a guide's text, the urgent panel and the translations.
 SAMPLE_QUERIES = (
     "swiming club near me this weekend",
@@ -47,6 +50,22 @@ def run_set_up() -> None:
     """Run `set_up` in its own process, so that the web processes inherit neither its memory nor its connections."""
     if subprocess.run(SET_UP_COMMAND, check=False).returncode:  # noqa: S603 (our own command)
         raise ImproperlyConfigured("The site was not started, because set_up failed.")
+    static_files.reload_manifest()
+
+
+def run_demo(port: int) -> None:
+    """Set the site up and load the demo in another process, while this one preloads."""
+    # The demo's pages and files must be complete before the worker starts.
+    environment = os.environ | {"TASKS": "immediate", "PORT": str(port)}
+    demo = subprocess.Popen(DEMO_COMMAND, env=environment)  # noqa: S603 (our own command)
+    try:
+        _preload()
+        demo.wait()
+    except KeyboardInterrupt:
+        demo.wait()  # Ctrl+C reached it too, and it says what to do next
+        raise SystemExit(2) from None
+    if demo.returncode:
+        raise ImproperlyConfigured("The site was not started, because the demo could not be loaded.")
     static_files.reload_manifest()
 
 
@@ -124,30 +143,32 @@ def _read_limit(cgroup: Path) -> int | None:
     return None
 
 
-def warm_up() -> None:
+def _preload(say: Callable[[str], None] = lambda line: None) -> None:
+    """Load the models, libraries and views, none of which needs the database."""
+    preload_models()
+    import_module(settings.ROOT_URLCONF)
+    try:
+        if "pdf" not in load_formats():
+            say(f"PDFs need Pango. On Debian or Ubuntu, run this and restart: sudo apt install {PDF_PACKAGES}")
+        import_module("matplotlib.figure")
+    except Exception:
+        logger.exception("The PDF, Word or chart libraries could not be loaded.")
+
+
+def warm_up(say: Callable[[str], None]) -> None:
     """Load the models, libraries, views, templates and search index.
 
     Done before the server forks, so that its processes share the result. A failure is only logged, because other pages may work.
     """
-    preload_models()
-    _preload_libraries()
-    path = reverse("localoffer:search")  # imports every view
+    _preload(say)
     if settings.SEARCH_URL:
         return  # forked processes must not share a connection to the cluster
     try:
-        _render_searches(path)
+        _render_searches(reverse("localoffer:search"))
     except Exception:
         logger.exception("A trial search failed.")
     finally:
         embedded_engine().disconnect()
-
-
-def _preload_libraries() -> None:
-    try:
-        available_formats()  # imports the PDF and Word libraries
-        import_module("matplotlib.figure")
-    except Exception:
-        logger.exception("The PDF, Word or chart libraries could not be loaded.")
 
 
 def _render_searches(path: str) -> None:

@@ -23,7 +23,7 @@ from search.crisis.classifiers import long_text
 from search.indexing import actions as indexing_actions
 from search.semantic.onnx_model import OnnxModel
 from signpost.caching import table_versions
-from signpost.exports.formats import available_formats
+from signpost.exports import formats
 
 
 @pytest.fixture(autouse=True)
@@ -74,6 +74,23 @@ def test_a_failed_set_up(monkeypatch):
     monkeypatch.setattr(startup, "SET_UP_COMMAND", [sys.executable, "-c", "raise SystemExit(2)"])
 
     assert "set_up failed" in get_error("--set-up")
+
+
+def test_a_failed_demo(monkeypatch):
+    monkeypatch.setattr(startup, "DEMO_COMMAND", [sys.executable, "-c", "raise SystemExit(2)"])
+
+    assert "demo could not be loaded" in get_error("--demo")
+
+
+def test_the_demo_runs_its_own_tasks_and_the_server_reads_no_database_meanwhile(monkeypatch, capfd, caplog):
+    monkeypatch.setenv("TASKS", "database")
+    script = "import os; print(os.environ['TASKS'], os.environ['PORT'])"
+    monkeypatch.setattr(startup, "DEMO_COMMAND", [sys.executable, "-c", script])
+
+    startup.run_demo(8151)  # this test has no database, so a query would fail and be logged
+
+    assert capfd.readouterr().out == "immediate 8151\n"
+    assert caplog.text == ""
 
 
 @pytest.fixture
@@ -242,8 +259,25 @@ def test_a_damaged_model_is_logged_and_does_not_stop_the_server(start, monkeypat
 
 def test_a_damaged_pdf_library_is_logged_and_does_not_stop_the_server(start, monkeypatch, caplog):
     monkeypatch.setitem(sys.modules, "signpost.exports.to_pdf", None)  # importing it now fails
-    available_formats.cache_clear()
+    formats.can_import.cache_clear()
 
     start()
 
     assert "libraries could not be loaded" in caplog.text
+
+
+def test_a_missing_pango_gets_one_line_with_the_command(start, monkeypatch, capsys, request):
+    def import_without_pango(name):
+        if name == formats.FORMATS["pdf"].module:
+            sys.stdout.write("WeasyPrint could not import some external libraries.\n")
+            raise OSError("cannot load library 'libpango-1.0-0'")
+
+    monkeypatch.setattr(formats, "import_module", import_without_pango)
+    formats.can_import.cache_clear()
+    request.addfinalizer(formats.can_import.cache_clear)
+
+    start()
+
+    assert list(formats.available_formats()) == ["docx"]
+    [advice] = [line for line in capsys.readouterr().out.splitlines() if "http://" not in line]
+    assert "sudo apt install libpango-1.0-0" in advice

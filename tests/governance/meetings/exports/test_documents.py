@@ -384,11 +384,7 @@ def test_page_offers_each_available_format(client, decided, pdf):
 
 
 def test_a_missing_system_library_hides_only_the_download_that_needs_it(client, decided, monkeypatch):
-    def import_module(name):
-        if name.endswith("to_pdf"):
-            raise OSError("cannot load library 'libpango-1.0-0'")
-
-    monkeypatch.setattr(formats, "import_module", import_module)
+    monkeypatch.setattr(formats, "can_import", lambda module: module != FORMATS["pdf"].module)
     url = f"/meetings/{decided.agenda_item.meeting.pk}/notice"
     text = client.get(f"{url}/").content.decode()
 
@@ -400,6 +396,7 @@ def test_a_missing_system_library_hides_only_the_download_that_needs_it(client, 
 @pytest.mark.parametrize("error", [ImportError("No module named 'docx'"), FileNotFoundError(2, "No such file")])
 def test_any_other_failure_to_load_a_format_is_raised(error, monkeypatch):
     monkeypatch.setattr(formats, "import_module", Mock(side_effect=error))
+    formats.can_import.cache_clear()
 
     with pytest.raises(type(error)):
         FORMATS["docx"].is_available()
