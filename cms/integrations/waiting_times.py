@@ -1,13 +1,17 @@
 """Join the Local Offer's waiting times to a meeting's brief, the indicators and the rules for publishing a guide."""
 
+from datetime import date
+
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.urls import reverse
+from django.utils import timezone
 
 from cms.starter.actions import change_page
 from governance.indicators.defaults import EHC_PLANS_WITHIN_20_WEEKS
 from governance.indicators.selectors import get_series
 from governance.models import Indicator
 from governance.overview.brief.waits import ServiceWait
+from governance.ui.public.cache import cache_as_public
 from localoffer.lib.values.waits import count_stated_weeks
 from localoffer.listings.presenters.waits import WaitText
 from localoffer.listings.selectors import has_clinical_name
@@ -18,7 +22,7 @@ from localoffer.waiting_times.timeliness import Timeliness
 
 
 def register() -> None:
-    timeliness.register(_load_timeliness)
+    timeliness.register(lambda: _load_timeliness(timezone.localdate()))
     suggestions.register(_link_services)
 
 
@@ -41,7 +45,8 @@ def list_service_waits() -> list[ServiceWait]:
     return waits
 
 
-def _load_timeliness() -> Timeliness | None:
+@cache_as_public
+def _load_timeliness(today: date) -> Timeliness | None:
     """Return the latest public figure on the 20-week limit for EHC plans, or None if there is none."""
     indicator = Indicator.objects.public().filter(slug=EHC_PLANS_WITHIN_20_WEEKS).first()
     council = get_series(indicator).council if indicator else None

@@ -2,7 +2,7 @@
 
 import math
 import re
-from copy import deepcopy
+from copy import copy
 from functools import cached_property
 from typing import Any
 
@@ -146,7 +146,7 @@ class SiteSettings(BaseSiteSetting):
     @classmethod
     def for_request(cls, request: HttpRequest) -> "SiteSettings":
         """Return a copy of the cached settings, for display. Use `for_site` to change them."""
-        return deepcopy(_load_settings(find_site(request)))
+        return copy(_load_settings(find_site(request)))
 
     def fill_main_contact(self) -> None:
         """Use the Local Offer team's details if the site has none of its own. For display: do not save afterwards."""

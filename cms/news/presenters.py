@@ -15,8 +15,7 @@ from cms.news import selectors
 from governance.models import Consultation, Meeting
 from localoffer.cards.card import ListingCard
 from localoffer.listings.pictures import NO_PICTURE, Picture
-from localoffer.models import GuidePage
-from localoffer.topics.selectors import Entry, get_public_services
+from localoffer.topics.selectors import Entry, get_public_guides, get_public_services
 from signpost import settable_clock
 from signpost.blocks.media import ImageBlock
 from signpost.caching.lookups import cache_until_changed
@@ -73,8 +72,7 @@ def list_links(item: NewsPage) -> list[Entry]:
     if item.listing_id:
         links += get_public_services((item.listing_id,))
     if item.guide_id:
-        for guide in GuidePage.objects.live().public().defer("body").filter(pk=item.guide_id):
-            links.append(Entry(guide.title, guide.address, guide.summary))
+        links += get_public_guides((item.guide_id,))
     if item.consultation_id:
         for consultation in Consultation.objects.public().filter(pk=item.consultation_id):
             if not consultation.is_withheld:

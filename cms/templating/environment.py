@@ -45,7 +45,6 @@ from localoffer.search.carried import add_to_url, select_carried, write_date_ran
 from localoffer.search.fragments import render_card, render_choices, render_session_card
 from localoffer.shared_contacts.presenters import get_letter_recipient
 from localoffer.shortlist.cookie import MyList, my_list
-from localoffer.taxonomy.listed_pages import get_listed_pages
 from localoffer.topics import availability
 from localoffer.topics import selectors as topic_selectors
 from localoffer.waiting_times.guides import add_local_waits
@@ -183,7 +182,7 @@ def environment(**options: Any) -> Environment:
         "consultations_for_topics": open_consultations.list_for_topics,
         "latest_change": get_latest_change,
         "guides_by_topic": browse.group_guides_by_topic,
-        "listed_pages": get_listed_pages,
+        "ancestor_links": topic_selectors.list_ancestors,
         "topic_content": topic_selectors.get_topic_content,
         "topic_pages": topic_selectors.get_topic_pages,
         "has_sessions": has_sessions,

@@ -142,7 +142,11 @@ def get_coverage_status(*, listings: int, guides: int, listings_needed: int, gui
 
 def get_checklist(*, with_listings: bool = True) -> Checklist:
     """Return the current coverage, in a fixed number of queries. `with_listings=False` only counts the listings."""
-    today = settable_clock.today()
+    return _build_checklist(settable_clock.today(), with_listings=with_listings)
+
+
+@cache_until_changed
+def _build_checklist(today: date, *, with_listings: bool) -> Checklist:
     guides = _get_guides_by_row(today)
     # Many listings have the same list of codes, so the database groups them by that list.
     tagged = _get_tagged_listings(today)

@@ -1,7 +1,7 @@
 """Load listings with their related rows. The results are for reading only."""
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from uuid import UUID
 
 from localoffer.listings.facets import VenueAccess
@@ -9,7 +9,7 @@ from localoffer.models import Service, ServiceAtLocation, ServiceTerm, Term
 from localoffer.models.services.availability import AVAILABILITY_COLUMNS
 from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.privacy.masking import get_text_masker, share_organization_secrets
-from signpost.caching.lookups import cache_until_changed
+from signpost.caching.lookups import cache_each_until_changed, cache_until_changed
 from signpost.transactions import batched
 
 BATCH_SIZE = 200
@@ -67,7 +67,8 @@ def _get_access_terms() -> dict[int, Term]:
     return Term.everything.of("access").select_related("parent__parent").in_bulk()
 
 
-def load_text_maskers(keys: Collection[UUID]) -> dict[UUID, Callable[[str], str]]:
+@cache_each_until_changed
+def load_text_maskers(keys: list[UUID]) -> dict[UUID, Callable[[str], str]]:
     """Return a function that masks each listing's text, by ID. Few have anything to mask, and only those are loaded."""
     maskers: dict[UUID, Callable[[str], str]] = dict.fromkeys(keys, lambda text: text)
     for service in load_with_secrets(Service.objects.needing_masking().filter(pk__in=keys)):

@@ -25,6 +25,7 @@ from localoffer.listings.presenters.wording import describe_ages, describe_requi
 from localoffer.listings.selectors import LISTED_KINDS, get_open_activities, get_open_listings
 from localoffer.listings.session_filters import NO_FILTERS, SessionFilters, filter_slots
 from localoffer.models import Kind, Location, LocationType, Schedule, Service, ServiceAtLocation, ServiceTerm
+from localoffer.models.services.availability import get_availability
 from localoffer.models.services.listing import has_schedule
 from localoffer.schedules.calendar_dates import OUT_OF_DATE, split_dates
 from localoffer.schedules.occurrences import SchoolCalendar, get_horizon
@@ -34,7 +35,7 @@ from localoffer.schedules.slots import AgeFit, Slot, drop_opening_hours, load_sl
 from search.areas.current import Area, area
 from signpost import settable_clock
 from signpost.caching.expiry import has_passed
-from signpost.caching.lookups import cache_until_changed
+from signpost.caching.lookups import cache_each_until_changed, cache_until_changed
 
 DAYS_IN_WEEK = 7
 
@@ -139,33 +140,67 @@ def _has_sessions(today: date) -> bool:
     return get_open_activities(with_groups=False).not_over(today).filter(has_schedule(schedules)).exists()
 
 
-def _load_listings(slots: Iterable[Slot], *parts: str | Prefetch) -> dict[UUID, Service]:
-    listings = Service.objects.published().filter(pk__in={slot.service_id for slot in slots})
-    return listings.only(*SUMMARY_FIELDS).prefetch_related(*parts).with_prices().order_by().in_bulk()
+@dataclass(frozen=True, slots=True)
+class _Listing:
+    service: Service  # not masked
+    mask: Masker
+    shared_fields: dict[str, Any]  # those of `ListingSession` that are the same for all its sessions
+
+
+def _load_listings(keys: Iterable[UUID], today: date, *parts: str | Prefetch) -> dict[UUID, _Listing]:
+    listings = Service.objects.published().filter(pk__in=keys)
+    services = listings.only(*SUMMARY_FIELDS).prefetch_related(*parts).with_prices().order_by().in_bulk()
+    maskers = load_text_maskers(services)
+    return {
+        key: _Listing(service, maskers[key], _describe_listing(service, maskers[key], today))
+        for key, service in services.items()
+    }
+
+
+@cache_each_until_changed
+def _load_with_pictures(keys: list[UUID], today: date) -> dict[UUID, _Listing]:
+    terms = Prefetch("terms", ServiceTerm.objects.select_related("term__vocabulary", "term__parent__parent"))
+    venues = Prefetch("places", ServiceAtLocation.objects.select_related("location"))
+    listings = _load_listings(keys, today, terms, venues)
+    for listing in listings.values():
+        listing.shared_fields["picture"] = choose_picture(listing.service)
+    return listings
+
+
+@cache_each_until_changed
+def _load_with_contacts(keys: list[UUID], today: date) -> dict[UUID, _Listing]:
+    return _load_listings(keys, today, "contacts", "phones", "places__contacts", "places__phones")
+
+
+def load_slot_access(slots: Iterable[Slot]) -> dict[tuple[UUID, UUID], VenueAccess]:
+    """Return the answers of `load_venue_access()` for these sessions' venues."""
+    return _load_access((slot.service_id, location.pk) for slot in slots for location in slot.locations)
+
+
+@cache_each_until_changed
+def _load_access(keys: list[tuple[UUID, UUID]]) -> dict[tuple[UUID, UUID], VenueAccess]:
+    return load_venue_access(Service.objects.filter(pk__in={service_id for service_id, _ in keys}))
 
 
 def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar, *, with_access: bool = True) -> list[ListingSession]:
     """Return a session for each slot, with its listing's picture and access, and with confidential text masked."""
-    terms = Prefetch("terms", ServiceTerm.objects.select_related("term__vocabulary", "term__parent__parent"))
-    venues = Prefetch("places", ServiceAtLocation.objects.select_related("location"))
-    services = _load_listings(slots, terms, venues)
-    pictures = {key: choose_picture(service) for key, service in services.items()}
-    access = load_venue_access(Service.objects.filter(pk__in=services)) if with_access else {}
+    listings = _load_with_pictures((slot.service_id for slot in slots), settable_clock.today())
+    access = load_slot_access(slots) if with_access else {}
     return [
-        replace(session, picture=pictures[slot.service_id], venue_access=get_shared_access(slot, access))
-        for slot, session in _present(slots, services, load_text_maskers(services), calendar)
+        replace(session, venue_access=get_shared_access(slot, access))
+        for slot, session in _present(slots, listings, calendar)
     ]
 
 
 def present_with_contacts(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[ListingSession]:
     """Return the sessions for a calendar or printout, which has a contact in place of the picture and access."""
-    services = _load_listings(slots, "contacts", "phones", "places__contacts", "places__phones")
-    maskers = load_text_maskers(services)
+    listings = _load_with_contacts((slot.service_id for slot in slots), settable_clock.today())
     find_contact = cache(format_session_contact)
-    return [
-        replace(session, contact=find_contact(services[slot.service_id], slot.locations, maskers[slot.service_id]))
-        for slot, session in _present(slots, services, maskers, calendar)
-    ]
+    sessions = []
+    for slot, session in _present(slots, listings, calendar):
+        listing = listings[slot.service_id]
+        sessions.append(replace(session, contact=find_contact(listing.service, slot.locations, listing.mask)))
+    return sessions
 
 
 def get_shared_access(slot: Slot, access: Mapping[tuple[UUID, UUID], VenueAccess]) -> VenueAccess:
@@ -183,16 +218,16 @@ def format_session_contact(service: Service, locations: Iterable[Location], mask
 
 
 def _present(
-    slots: Iterable[Slot], services: Mapping[UUID, Service], maskers: Mapping[UUID, Masker], calendar: SchoolCalendar
+    slots: Iterable[Slot], listings: Mapping[UUID, _Listing], calendar: SchoolCalendar
 ) -> Iterator[tuple[Slot, ListingSession]]:
-    describe_listing = cache(_describe_listing)
     describe_venues = cache(_describe_venues)
     get_prices = cache(SessionPrices)
     for slot in slots:
-        service = services.get(slot.service_id)
-        if service is None:  # it was withdrawn during this request
+        listing = listings.get(slot.service_id)
+        if listing is None:  # it was withdrawn during this request
             continue
-        mask = maskers[service.pk]
+        service = listing.service
+        mask = listing.mask
         day = slot.starts.date()
         session = ListingSession(
             starts=slot.starts,
@@ -210,15 +245,14 @@ def _present(
             is_general=slot.is_general,
             unknown=tuple(Badge(name, answer, is_asked=True) for name, answer in slot.unknown),
             cost=mask(get_prices(service, day).format(slot.details, slot.day_code)),
-            **describe_listing(service, mask),
+            **listing.shared_fields,
             **describe_venues(service, slot.venue, slot.locations, mask, is_online=slot.is_online),
         )
         yield slot, session
 
 
-def _describe_listing(service: Service, mask: Masker) -> dict[str, Any]:
-    """Return the fields of `ListingSession` that all of a listing's sessions share."""
-    availability = service.availability
+def _describe_listing(service: Service, mask: Masker, today: date) -> dict[str, Any]:
+    availability = get_availability(service, today)
     return {
         "title": mask(service.name),
         "href": service.get_absolute_url(),

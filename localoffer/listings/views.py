@@ -11,6 +11,7 @@ from django.views.decorators.http import require_safe
 from wagtail.images.shortcuts import get_rendition_or_not_found
 
 from localoffer.listings.ical import CONTENT_TYPE, build_calendar
+from localoffer.listings.link_lists import Link
 from localoffer.listings.loading import load_with_parts
 from localoffer.listings.presenters.hosted import list_hosted_activities
 from localoffer.listings.presenters.listing import get_related_search_links, present_listing
@@ -49,7 +50,7 @@ def service(request: HttpRequest, slug: str) -> HttpResponse:
     similar = _get_similar_shown(slug, settable_clock.today(), get_index_version())
     context = {"listing": listing, "slug": slug, "hits": similar, "today": settable_clock.today()}
     context["chosen"] = present_chosen_date(request, instance)
-    context["hosted"] = list_hosted_activities(instance, settable_clock.today())
+    context["hosted"] = _get_hosted(slug, settable_clock.today())
     context["structured_data"] = build_structured_data(listing, settings.SITE_URL + instance.get_absolute_url())
     return render(request, "localoffer/listings/listing.html", context)
 
@@ -111,6 +112,11 @@ def _load_listing_or_404(slug: str) -> Service:
 def _get_similar_shown(slug: str, today: date, index_version: object) -> tuple[Hit, ...]:
     """The search is a third of the page's work. The date and version are only part of the cache key."""
     return get_similar_listings(_load_listing_or_404(slug))[:_SIMILAR_SHOWN]
+
+
+@cache_until_changed
+def _get_hosted(slug: str, today: date) -> list[Link]:
+    return list_hosted_activities(_load_listing_or_404(slug), today)
 
 
 def _not_available(request: HttpRequest, instance: Service) -> HttpResponse:

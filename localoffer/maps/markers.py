@@ -1,15 +1,17 @@
 """Turn listings into map markers, one for each public venue."""
 
+from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from uuid import UUID
 
-from localoffer.models import Location, Service
+from localoffer.listings.loading import load_text_maskers
+from localoffer.models import Location, Service, ServiceAtLocation
 from localoffer.models.locations import LocationType, locate_postcode
-from localoffer.privacy.masking import get_text_masker
 from search.areas.directory import POSTCODE
 from search.documents import Point
 from search.query import Near
+from signpost.caching.lookups import cache_each_until_changed
 from signpost.geo import miles_between
 
 
@@ -24,45 +26,88 @@ class Marker:
     listings: list[dict[str, str]] = field(default_factory=list)
 
 
+@dataclass(frozen=True, slots=True)
+class PublicVenue:
+    location_id: UUID
+    point: Point
+    name: str
+    address: str
+
+
+@dataclass(frozen=True, slots=True)
+class MappedListing:
+    """A listing with its text masked. `location_ids` includes the venues that a map cannot show."""
+
+    pk: UUID
+    name: str
+    url: str
+    reach: str
+    location_ids: set[UUID]
+    venues: list[PublicVenue]
+
+
+def load_listings(ids: Iterable[UUID]) -> list[MappedListing]:
+    """Return the public listings among `ids`, by name."""
+    return sorted(_load_listings(ids).values(), key=lambda listing: (listing.name, listing.pk))
+
+
+@cache_each_until_changed
+def _load_listings(ids: list[UUID]) -> dict[UUID, MappedListing]:
+    services = Service.objects.published().only("name", "slug", "reach").order_by().in_bulk(ids)
+    maskers = load_text_maskers(services)
+    locations = defaultdict(list)
+    for place in ServiceAtLocation.objects.filter(service__in=services).select_related("location"):
+        locations[place.service_id].append(place.location)
+    return {
+        key: MappedListing(
+            pk=key,
+            name=maskers[key](service.name),
+            url=service.get_absolute_url(),
+            reach=service.reach,
+            location_ids={location.pk for location in locations[key]},
+            venues=list(_iter_public_venues(locations[key], maskers[key])),
+        )
+        for key, service in services.items()
+    }
+
+
 def build_markers(
-    services: Iterable[Service],
+    listings: Iterable[MappedListing],
     *,
     near: Near | None = None,
     miles: float | None = None,
     venues: Mapping[UUID, Collection[UUID]] | None = None,
     notes: Mapping[UUID, str] | None = None,
 ) -> list[Marker]:
-    """Return a marker for each venue, even if several share a point. `services` must be loaded `with_secrets()`.
+    """Return a marker for each venue, even if several share a point.
 
-    `near` and `miles` leave out venues beyond a radius. `venues` limits each service, by ID, to these locations.
-    `notes` has text to follow each service's name.
+    `near` and `miles` leave out venues beyond a radius. `venues` limits each listing, by ID, to these locations.
+    `notes` has text to follow each listing's name.
     """
     markers: dict[tuple[Point, str, str], Marker] = {}
-    for service in services:
-        mask = get_text_masker(service)
-        note = f" ({notes[service.pk]})" if notes else ""
-        listing = {"title": mask(service.name) + note, "url": service.get_absolute_url()}
-        for location, point in _iter_public_venues(service, mask):
-            if venues is not None and location.pk not in venues[service.pk]:
+    for listing in listings:
+        note = f" ({notes[listing.pk]})" if notes else ""
+        link = {"title": listing.name + note, "url": listing.url}
+        for venue in listing.venues:
+            point = venue.point
+            if venues is not None and venue.location_id not in venues[listing.pk]:
                 continue
             if near and miles is not None and miles_between(near.point, point) > miles:
                 continue
-            name = mask(location.public_name)
-            address = mask(", ".join(location.public_address))
-            marker = markers.setdefault((point, name, address), Marker(point.latitude, point.longitude, name, address))
-            if listing not in marker.listings:
-                marker.listings.append(listing)
+            new = Marker(point.latitude, point.longitude, venue.name, venue.address)
+            marker = markers.setdefault((point, venue.name, venue.address), new)
+            if link not in marker.listings:
+                marker.listings.append(link)
     return list(markers.values())
 
 
-def _iter_public_venues(service: Service, mask: Callable[[str], str]) -> Iterator[tuple[Location, Point]]:
+def _iter_public_venues(locations: Iterable[Location], mask: Callable[[str], str]) -> Iterator[PublicVenue]:
     """Yield the venues that have coordinates or a full postcode. A confidential venue is never shown, even roughly."""
-    for place in service.places.all():
-        location = place.location
+    for location in locations:
         if location.mask_exact_address or location.location_type == LocationType.VIRTUAL:
             continue
         if point := location.public_point or _locate_full_postcode(mask(location.postal_code)):
-            yield location, point
+            yield PublicVenue(location.pk, point, mask(location.public_name), mask(", ".join(location.public_address)))
 
 
 def _locate_full_postcode(postcode: str) -> Point | None:

@@ -12,9 +12,8 @@ from django.shortcuts import get_object_or_404
 from django.template.defaultfilters import pluralize
 from django.views.decorators.http import require_safe
 
-from localoffer.listings.loading import load_with_secrets
 from localoffer.listings.sessions import find_slots
-from localoffer.maps.markers import Marker, build_markers
+from localoffer.maps.markers import MappedListing, Marker, build_markers, load_listings
 from localoffer.models import Location, Reach, Service
 from localoffer.places_to_go.filters import parse_place_filters
 from localoffer.places_to_go.selectors import find_venues
@@ -39,7 +38,7 @@ def search_map(request: HttpRequest) -> JsonResponse:
     query = read_parameters(parameters).request
     response = execute_search(query, relevant_only=True)
     hits = list(iter_full_matches(response))
-    services = load_services(_parse_listing_ids(hit.id for hit in hits))
+    services = load_listings(_parse_listing_ids(hit.id for hit in hits))
     # A helpline's head office is not somewhere to visit.
     markers = build_markers(
         (service for service in services if service.reach == Reach.PLACE),
@@ -61,7 +60,7 @@ def whats_on_map(request: HttpRequest) -> JsonResponse:
         span.first, span.last, now=settable_clock.now(), calendar=school_calendar(), with_places=False, narrowed=filters
     ):
         venues[slot.service_id].update(location.pk for location in slot.locations)
-    services = load_services(islice(venues, MAX_LISTINGS))
+    services = load_listings(islice(venues, MAX_LISTINGS))
     markers = build_markers(services, near=filters.near, miles=filters.miles, venues=venues)
     return map_response(markers, considered=len(services), is_limited=len(venues) > MAX_LISTINGS)
 
@@ -76,7 +75,7 @@ def places_to_go_map(request: HttpRequest) -> JsonResponse:
     for place in places:
         if place.location_id:
             venues[place.summary.pk].add(place.location_id)
-    services = load_services(islice(venues, MAX_LISTINGS))
+    services = load_listings(islice(venues, MAX_LISTINGS))
     markers = build_markers(services, venues=venues)
     return map_response(markers, considered=len(services), is_limited=len(venues) > MAX_LISTINGS)
 
@@ -87,7 +86,7 @@ def schools_map(request: HttpRequest) -> JsonResponse:
     filters = parse_filters(request.GET)
     schools = find_schools(filters).schools
     query = filters.search.request
-    services = load_services(school.id for school in schools[:MAX_LISTINGS])
+    services = load_listings(school.id for school in schools[:MAX_LISTINGS])
     markers = build_markers(services, near=query.near, miles=query.miles)
     # "3 places" would read as vacancies.
     return map_response(markers, considered=len(services), is_limited=len(schools) > MAX_LISTINGS, noun="location")
@@ -96,15 +95,14 @@ def schools_map(request: HttpRequest) -> JsonResponse:
 @require_safe
 @request_cache_scope()
 def service_map(request: HttpRequest, slug: str) -> JsonResponse:
-    service = get_object_or_404(Service.objects.published().with_secrets(), slug=slug)
-    return map_response(build_markers([service]), considered=1)
+    service = get_object_or_404(Service.objects.published().only("pk"), slug=slug)
+    return map_response(build_markers(load_listings([service.pk])), considered=1)
 
 
-def _find_accessible_venues(services: Iterable[Service], needs: Iterable[AccessNeed]) -> dict[UUID, set[UUID]]:
+def _find_accessible_venues(services: Iterable[MappedListing], needs: Iterable[AccessNeed]) -> dict[UUID, set[UUID]]:
     """Return each listing's venues that meet the needs. A listing that matches by its text alone keeps them all."""
     accessible = set(Location.objects.meeting_access_needs(needs).values_list("pk", flat=True))
-    venues = {service.pk: {place.location_id for place in service.places.all()} for service in services}
-    return {key: (locations & accessible) or locations for key, locations in venues.items()}
+    return {service.pk: (service.location_ids & accessible) or service.location_ids for service in services}
 
 
 def _parse_listing_ids(document_ids: Iterable[str]) -> list[UUID]:
@@ -115,11 +113,6 @@ def _parse_listing_ids(document_ids: Iterable[str]) -> list[UUID]:
         except ValueError:
             continue  # a guide or a decision
     return ids
-
-
-def load_services(ids: Iterable[UUID]) -> list[Service]:
-    services = load_with_secrets(Service.objects.published().filter(pk__in=list(ids)))
-    return sorted(services, key=lambda service: service.name)
 
 
 def map_response(

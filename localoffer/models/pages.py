@@ -78,14 +78,6 @@ class GuideIndexPage(BasePage):
     class Meta:
         verbose_name = "guides"
 
-    def guides(self) -> models.QuerySet["GuidePage"]:
-        """Return the public guides, by title."""
-        return GuidePage.objects.child_of(self).live().public().order_by("title")
-
-    def get_context(self, request: Any, *args: Any, **kwargs: Any) -> dict[str, Any]:
-        guides = self.guides().prefetch_related("terms__term__vocabulary")
-        return super().get_context(request, *args, **kwargs) | {"guides": guides}
-
 
 class GuideKind(models.TextChoices):
     GUIDE = "guide", "Guide"

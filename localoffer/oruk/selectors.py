@@ -9,6 +9,7 @@ from uuid import UUID
 from django.db.models import F, Q, QuerySet
 from django.db.models.functions import Coalesce
 
+from localoffer.listings.link_lists import build_links
 from localoffer.listings.loading import BATCH_SIZE, load_with_secrets
 from localoffer.models import LocationType, Organization, Reach, Schedule, Service, ServiceAtLocation, ServiceTerm
 from localoffer.models.services.listing import ServiceQuerySet, get_organization_masking_prefetches
@@ -94,8 +95,8 @@ def has_every_word(content: str, text: str) -> bool:
 
 def published_names(keys: Collection[UUID]) -> dict[UUID, tuple[str, str]]:
     """Return the masked name and URL of each public listing in `keys`."""
-    listings = Service.objects.published().with_secrets().filter(pk__in=keys)
-    return {listing.pk: (get_text_masker(listing)(listing.name), listing.get_absolute_url()) for listing in listings}
+    links = build_links(Service.objects.published().filter(pk__in=keys).values_list("pk", "name", "slug", named=True))
+    return {key: (link.name, link.href) for key, link in links.items()}
 
 
 def with_terms(terms: Collection[int]) -> Q:

@@ -23,31 +23,41 @@ from localoffer.schedules.school_calendar import school_calendar
 from search.documents import Point
 from search.query import SearchRequest
 from signpost import settable_clock
-from signpost.caching.lookups import cache_until_changed
+from signpost.caching.lookups import cache_each_until_changed, cache_until_changed
 from signpost.geo import miles_between
-from signpost.transactions import batched
 
 _Item = TypeVar("_Item")
-# Listings are loaded in full this many at a time, as a page or filter needs them.
-_BATCH_SIZE = 50
+
+
+@dataclass(frozen=True, slots=True)
+class _Details:
+    listing: Service
+    costs: set[str]
+    access: dict[int | None, VenueAccess]  # by `PlaceToGo.venue_id`
 
 
 @dataclass(frozen=True, slots=True, eq=False)
 class PlaceToGo:
-    """A listing at one of its venues, if it has any. Finding it by day, age or distance needs only these fields."""
+    """A listing at one of its venues, if it has any. Finding it by day, age or distance needs only these fields.
+
+    The properties need the whole listing. Call `load_details()` before reading them for many places.
+    """
 
     summary: Service  # has only `SUMMARY_FIELDS`, and is not masked
     name: str  # masked
-    batch: tuple[UUID, ...]  # the listings that it is loaded with
     schedules: list[Schedule]  # not masked
     venue_id: int | None = None
     location_id: UUID | None = None
     point: Point | None = None
 
     @property
+    def _details(self) -> _Details:
+        return _load_details([self.summary.pk], settable_clock.today())[self.summary.pk]
+
+    @property
     def listing(self) -> Service:
         """The masked listing, with the parts that a card reads."""
-        return _load_batch(self.batch)[self.summary.pk]
+        return self._details.listing
 
     @property
     def venue(self) -> ServiceAtLocation | None:
@@ -55,11 +65,11 @@ class PlaceToGo:
 
     @property
     def costs(self) -> set[str]:
-        return _get_costs(self.batch, settable_clock.today())[self.summary.pk]
+        return self._details.costs
 
     @property
     def access(self) -> VenueAccess:
-        return _get_access(self.batch, settable_clock.today()).get(self.venue_id, VenueAccess())
+        return self._details.access.get(self.venue_id, VenueAccess())
 
     @property
     def card(self) -> Mapping[str, str]:
@@ -86,6 +96,11 @@ def get_places() -> list[PlaceToGo]:
     if not has_places():  # the menu has already asked
         return []
     return _load_places(settable_clock.today())
+
+
+def load_details(places: Iterable[PlaceToGo]) -> None:
+    """Load the places' whole listings together."""
+    _load_details((place.summary.pk for place in places), settable_clock.today())
 
 
 def find_venues(request: SearchRequest, days: Sequence[date] = ()) -> list[Match]:
@@ -155,8 +170,11 @@ def _keep_best_venues(ranked: Iterable[Match]) -> list[Match]:
 
 
 def _match_venues(request: SearchRequest) -> list[Match]:
+    places = get_places()
+    if request.filters.keys() & {"cost", "access"}:
+        load_details(places)
     matches = []
-    for place in get_places():
+    for place in places:
         miles = None
         if request.near and place.point:
             miles = miles_between(request.near.point, place.point)
@@ -228,42 +246,26 @@ def _load_places(today: date) -> list[PlaceToGo]:
     summaries = _get_running().not_over(today).only(*SUMMARY_FIELDS).order_by("name", "pk")
     listings = list(summaries.prefetch_related("schedules", "places__schedules", "places__location"))
     maskers = load_text_maskers([listing.pk for listing in listings])
-    places: list[PlaceToGo] = []
-    for batch in batched(listings, _BATCH_SIZE):
-        keys = tuple(listing.pk for listing in batch)
-        for listing in batch:
-            places += _build_places(listing, maskers[listing.pk](listing.name), keys)
-    return places
+    return [place for listing in listings for place in _build_places(listing, maskers[listing.pk](listing.name))]
 
 
-def _build_places(listing: Service, name: str, batch: tuple[UUID, ...]) -> Iterator[PlaceToGo]:
+def _build_places(listing: Service, name: str) -> Iterator[PlaceToGo]:
     venues = [venue for venue in listing.places.all() if venue.location.location_type == LocationType.PHYSICAL]
     if not venues:
-        yield PlaceToGo(listing, name, batch, get_schedules(listing))
+        yield PlaceToGo(listing, name, get_schedules(listing))
     for venue in venues:
         point = venue.location.get_distance_point()
-        yield PlaceToGo(listing, name, batch, get_schedules(listing, [venue]), venue.pk, venue.location_id, point)
+        yield PlaceToGo(listing, name, get_schedules(listing, [venue]), venue.pk, venue.location_id, point)
 
 
-@cache_until_changed
-def _load_batch(keys: tuple[UUID, ...]) -> dict[UUID, Service]:
-    listings = load_with_content(Service.objects.filter(pk__in=keys).select_related("school"))
-    return {listing.pk: masked(listing) for listing in listings}
-
-
-@cache_until_changed
-def _get_costs(batch: tuple[UUID, ...], today: date) -> dict[UUID, set[str]]:
-    return {key: get_cost_codes(listing, today) for key, listing in _load_batch(batch).items()}
-
-
-@cache_until_changed
-def _get_access(batch: tuple[UUID, ...], today: date) -> dict[int | None, VenueAccess]:
-    """Return the answers by `PlaceToGo.venue_id`."""
-    return {
-        venue.pk: access
-        for listing in _load_batch(batch).values()
-        for venue, access in get_access_by_venue(listing, today).items()
-    }
+@cache_each_until_changed
+def _load_details(keys: list[UUID], today: date) -> dict[UUID, _Details]:
+    details = {}
+    for listing in map(masked, load_with_content(Service.objects.filter(pk__in=keys).select_related("school"))):
+        by_venue = get_access_by_venue(listing, today)
+        access: dict[int | None, VenueAccess] = {venue.pk: answers for venue, answers in by_venue.items()}
+        details[listing.pk] = _Details(listing, get_cost_codes(listing, today), access)
+    return details
 
 
 @cache_until_changed

@@ -16,7 +16,7 @@ from localoffer.cards.listings import Subject, present_listing
 from localoffer.cards.text import DISTANCE_UNKNOWN
 from localoffer.places_to_go.filters import PlaceFilters, get_named_days, parse_place_filters
 from localoffer.places_to_go.links import is_path_taken
-from localoffer.places_to_go.selectors import Match, find_places, get_places
+from localoffer.places_to_go.selectors import Match, find_places, get_places, load_details
 from localoffer.search.carried import CARRIED, get_carried
 from localoffer.search.filter_form import Chip, build_filter_form, iter_chips
 from search.lib.formatting import miles
@@ -38,6 +38,7 @@ def places_to_go(request: HttpRequest) -> HttpResponse:
     query = filters.search.request
     matches = find_places(query, filters.days)
     results = Paginator(matches, PAGE_SIZE).get_page(request.GET.get("page"))
+    load_details(match.place for match in results)
     context = {
         "is_empty": not get_places(),
         "filters": filters,

@@ -12,11 +12,9 @@ from django.core.paginator import Paginator
 from django.db.models import Q
 from django.urls import reverse
 
-from localoffer.listings.freshness import load_rules
 from localoffer.models import PaperRequest, Reach, Service
-from localoffer.privacy.masking import masked
 from localoffer.search.query_string import SearchLink
-from localoffer.shortlist.presenters import SavedListing, build_saved_listing
+from localoffer.shortlist.presenters import SavedListing, load_saved_listings
 
 MAX_LISTINGS = 60
 ADDRESS_RETENTION_DAYS = 28
@@ -70,9 +68,8 @@ def build_pack(filters: PackFilters, *, today: date) -> Pack:
     if filters.area:
         in_area = Q(places__location__postal_code__iregex=rf"^\s*{re.escape(filters.area)}\s*([0-9][A-Za-z]{{2}})?\s*$")
         services = services.filter(in_area | Q(places=None) | ~Q(reach=Reach.PLACE))
-    parts = Paginator(services.order_by("name", "pk").distinct().with_parts(), MAX_LISTINGS)
+    parts = Paginator(services.order_by("name", "pk").distinct().values_list("pk", flat=True), MAX_LISTINGS)
     page = parts.get_page(filters.part)
-    review_rules = load_rules()
     steps = (
         SearchLink(
             f"{part.start_index()} to {part.end_index()}",
@@ -82,7 +79,7 @@ def build_pack(filters: PackFilters, *, today: date) -> Pack:
         for part in parts
     )
     return Pack(
-        saved=tuple(build_saved_listing(masked(service), review_rules, today) for service in page),
+        saved=tuple(load_saved_listings(page, today).values()),
         count=parts.count,
         parts=tuple(steps) if parts.num_pages > 1 else (),
     )

@@ -17,6 +17,7 @@ from localoffer.listings.link_lists import Link, build_links
 from localoffer.listings.presenters.text import paragraphs
 from localoffer.models import Kind, Schedule, Season, Service, ShortBreakKind, ShortBreaksStatement, Tier
 from signpost import settable_clock
+from signpost.caching.lookups import cache_until_changed
 from signpost.dates import format_date
 from signpost.exports.outline import Bullets, Heading, Outline, Paragraph, Part
 
@@ -129,15 +130,20 @@ class ShortBreaks:
 
 
 def get_short_breaks() -> ShortBreaks:
-    services = Service.objects.published().not_over(settable_clock.today()).filter(short_break=True)
+    statement = ShortBreaksStatement.objects.select_related("page").first() or ShortBreaksStatement()
+    return ShortBreaks(statement, _list_breaks(settable_clock.today()))
+
+
+@cache_until_changed
+def _list_breaks(today: date) -> tuple[Break, ...]:
+    services = Service.objects.published().not_over(today).filter(short_break=True)
     rows = services.order_by("name", "pk").values_list("pk", "name", "slug", "tier", "kind", "short_break_kinds")
     inferred = _infer_kinds_by_listing(services.filter(short_break_kinds=[]))
     breaks = []
     for key, name, slug, tier, kind, selected in rows:
         kinds = selected or inferred[key] | ({ShortBreakKind.ACTIVITY} if kind == Kind.ACTIVITY else set())
         breaks.append(Break(key, name, slug, tier, frozenset(kinds)))
-    statement = ShortBreaksStatement.objects.select_related("page").first() or ShortBreaksStatement()
-    return ShortBreaks(statement, tuple(breaks))
+    return tuple(breaks)
 
 
 def _infer_kinds_by_listing(services: QuerySet[Service]) -> defaultdict[UUID, set[str]]:

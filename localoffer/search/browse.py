@@ -1,11 +1,10 @@
 """Browse links by topic, need and age, and guides grouped by topic."""
 
-from collections.abc import Iterable
 from dataclasses import dataclass
 
 from localoffer.models import AgePage, GuidePage
 from localoffer.search.query_string import QueryString
-from localoffer.taxonomy.listed_pages import ListedPage
+from localoffer.taxonomy.listed_pages import get_listed_pages
 from search import registry
 from search.backends import engine
 from search.lib.request_cache import request_cache_scope
@@ -33,7 +32,7 @@ class GuideGroup:
     """The guides about one topic, by title."""
 
     topic: str
-    guides: tuple[GuidePage | ListedPage, ...]
+    guides: tuple[BrowseLink, ...]
 
 
 @request_cache_scope()
@@ -57,18 +56,20 @@ def get_age_links() -> tuple[BrowseLink, ...]:
     )
 
 
-def group_guides_by_topic(guides: Iterable[GuidePage], pages: Iterable[ListedPage] = ()) -> tuple[GuideGroup, ...]:
-    """Group guides and pages under their topics, A to Z, with untagged ones last. Prefetch the guides' terms first."""
-    by_topic: dict[str, list[GuidePage | ListedPage]] = {}
-    for guide in guides:
+@cache_until_changed
+def group_guides_by_topic(index_path: str) -> tuple[GuideGroup, ...]:
+    """Group an index page's public guides and the listed pages under their topics, A to Z, with untagged ones last."""
+    guides = GuidePage.objects.filter(path__startswith=index_path).live().public().defer("body").order_by("title")
+    by_topic: dict[str, list[BrowseLink]] = {}
+    for guide in guides.prefetch_related("terms__term__vocabulary"):
         for topic in [term.public_name for term in guide.topics()] or [_OTHER_GUIDES]:
-            by_topic.setdefault(topic, []).append(guide)
-    for page in pages:
+            by_topic.setdefault(topic, []).append(BrowseLink(guide.title, guide.address))
+    for page in get_listed_pages():
         topic = page.topic.public_name if page.topic else _OTHER_PAGES
-        by_topic.setdefault(topic, []).append(page)
+        by_topic.setdefault(topic, []).append(BrowseLink(page.title, page.address))
     topics = sorted(by_topic, key=lambda topic: (topic in (_OTHER_GUIDES, _OTHER_PAGES), topic.lower()))
     return tuple(
-        GuideGroup(topic, tuple(sorted(by_topic[topic], key=lambda guide: guide.title.lower()))) for topic in topics
+        GuideGroup(topic, tuple(sorted(by_topic[topic], key=lambda link: link.text.lower()))) for topic in topics
     )
 
 

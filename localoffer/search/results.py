@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
-from datetime import date
+from datetime import date, datetime
 
 from django.db.models import Q
 from django.db.models.functions import Coalesce
@@ -28,7 +28,7 @@ from search.pipeline.explanations import list_caveats, unmatched_filters
 from search.pipeline.parameters import SearchParameters
 from search.query import Hit
 from signpost import settable_clock
-from signpost.caching.lookups import cache_until_changed
+from signpost.caching.lookups import cache_each_until_changed, cache_until_changed
 
 
 @dataclass(frozen=True, slots=True)
@@ -138,14 +138,24 @@ def _get_requested_day(hit: Hit, asked: OccurrenceFilter) -> date | None:
 def add_session_keys(results: Sequence[Result]) -> list[Result]:
     """Let each activity's My list button save the session that its card shows, if the search names days."""
     shown = {result.hit.id: result.hit.next for result in results if result.hit.next and _shows_asked_session(result)}
-    if not shown:
-        return list(results)
-    days = [timezone.localdate(start) for start in shown.values()]
-    slots = defaultdict(list)
-    for slot in load_slots(Service.objects.filter(pk__in=shown), min(days), max(days), school_calendar()):
-        if slot.starts == shown[str(slot.service_id)] and not slot.is_cancelled:
-            slots[str(slot.service_id)].append(slot)
-    return [replace(result, session_key=_choose_key(result.hit, slots[result.hit.id])) for result in results]
+    slots = _load_slots_starting(shown.items(), settable_clock.today())
+    by_listing = {key: starting for (key, _), starting in slots.items()}
+    return [
+        replace(result, session_key=_choose_key(result.hit, by_listing.get(result.hit.id, []))) for result in results
+    ]
+
+
+@cache_each_until_changed
+def _load_slots_starting(sessions: list[tuple[str, datetime]], today: date) -> dict[tuple[str, datetime], list[Slot]]:
+    """Return the slots that go ahead, for each listing's ID and start time."""
+    slots: dict[tuple[str, datetime], list[Slot]] = {session: [] for session in sessions}
+    listings = Service.objects.filter(pk__in=[key for key, _ in sessions])
+    days = [timezone.localdate(start) for _, start in sessions]
+    for slot in load_slots(listings, min(days), max(days), school_calendar()):
+        session = (str(slot.service_id), slot.starts)
+        if session in slots and not slot.is_cancelled:
+            slots[session].append(slot)
+    return slots
 
 
 def _shows_asked_session(result: Result) -> bool:

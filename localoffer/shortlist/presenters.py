@@ -29,6 +29,7 @@ from localoffer.shortlist.cookie import MyList
 from localoffer.shortlist.guides import SavedGuide, load_guides
 from localoffer.shortlist.sessions import SavedSession, load_saved_sessions
 from signpost import settable_clock
+from signpost.caching.lookups import cache_each_until_changed
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,6 +43,7 @@ class SavedVenue:
 class SavedListing:
     """A saved listing's card text, venues and contact details."""
 
+    service: Service  # masked
     id: str
     name: str
     summary: str
@@ -101,9 +103,8 @@ class MyListPage:
 def build_my_list_page(shortlist: MyList, *, is_copy: bool, today: date) -> MyListPage:
     """Return the page for a list. IDs that never belonged to a listing or guide are ignored."""
     wanted = {*shortlist.ids, *(key.service_id for key in shortlist.sessions)}
-    services = {service.pk: masked(service) for service in load_in_batches(Service.objects.published(), sorted(wanted))}
-    review_rules = load_rules()
-    listings = {key: build_saved_listing(service, review_rules, today) for key, service in services.items()}
+    listings = load_saved_listings(sorted(wanted), today)
+    services = {key: listing.service for key, listing in listings.items()}
     items = listings | load_guides(shortlist.ids)
     listed = tuple(items[key] for key in shortlist.ids if key in items)
     gone = _get_former_slugs([key for key in shortlist.ids if key not in items])
@@ -112,9 +113,17 @@ def build_my_list_page(shortlist: MyList, *, is_copy: bool, today: date) -> MyLi
     return MyListPage(known, is_copy, listed, tuple(gone.values()), MyList(tuple(gone)), sessions, listings)
 
 
-def build_saved_listing(service: Service, review_rules: Rules, today: date) -> SavedListing:
-    """Present a listing that has been fetched with `with_parts()` and masked."""
+@cache_each_until_changed
+def load_saved_listings(keys: list[UUID], today: date) -> dict[UUID, SavedListing]:
+    """Return the public listings among `keys`."""
+    review_rules = load_rules()
+    services = load_in_batches(Service.objects.published(), keys)
+    return {service.pk: _build_saved_listing(masked(service), review_rules, today) for service in services}
+
+
+def _build_saved_listing(service: Service, review_rules: Rules, today: date) -> SavedListing:
     return SavedListing(
+        service=service,
         id=str(service.pk),
         name=service.name,
         summary=opening_sentences(service.description),

@@ -7,6 +7,7 @@ from uuid import UUID
 
 from django.db.models.functions import Coalesce
 from django.http import QueryDict
+from wagtail.models import Page
 
 from localoffer.listings.loading import load_with_secrets
 from localoffer.listings.presenters.text import opening_sentences
@@ -77,6 +78,12 @@ class TopicContent:
     other_services: list[Entry]
     new_services: list[Entry]
     search_url: str
+
+
+def list_ancestors(page: Page) -> list[Entry]:
+    """Return links to the live pages between the home page and this one."""
+    ancestors = list(get_page_tree().get_lineage(page.path[: -Page.steplen]))
+    return [Entry(node.title, node.get_path(), "") for node in ancestors[2:] if node.live]
 
 
 def get_topic_pages(page_type: type[TopicPage] = TopicPage) -> list[Entry]:
@@ -180,7 +187,11 @@ def _list_pages(page: TopicPage) -> list[Entry]:
 
 
 def get_key_guides(page: TopicPage) -> list[Entry]:
-    chosen = dict.fromkeys(link.guide_id for link in page.key_guides.all())
+    return get_public_guides(tuple(dict.fromkeys(link.guide_id for link in page.key_guides.all())))
+
+
+@cache_until_changed
+def get_public_guides(chosen: tuple[int, ...]) -> list[Entry]:
     public = GuidePage.objects.live().public().defer("body").in_bulk(chosen)
     return [Entry(guide.title, guide.address, guide.summary) for pk in chosen if (guide := public.get(pk))]
 

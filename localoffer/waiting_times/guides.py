@@ -25,7 +25,7 @@ def get_guide_waits(guide: GuidePage) -> list[Wait]:
     chosen = dict.fromkeys(get_current_listing_id(link.service_id) for link in guide.key_services.all())
     if not chosen:
         return []
-    waits = {wait.service.pk: wait for wait in get_waits() if _is_worth_showing(wait)}
+    waits = {wait.service.pk: wait for wait in get_waits(tuple(chosen)) if _is_worth_showing(wait)}
     return [waits[pk] for pk in chosen if pk in waits]
 
 

@@ -2,6 +2,9 @@
 
 from dataclasses import dataclass
 from datetime import date
+from uuid import UUID
+
+from django.db.models import Q
 
 from localoffer.listings.loading import load_with_content
 from localoffer.listings.presenters.text import paragraphs
@@ -60,16 +63,17 @@ class Wait:
         return "Ask the service what help you can get now."
 
 
-def get_waits() -> list[Wait]:
-    """Return every row of the table, by name."""
-    return _load_waits(settable_clock.today())
+def get_waits(only: tuple[UUID, ...] | None = None) -> list[Wait]:
+    """Return the rows of the table by name: all of them, or those of the listings that an editor chose."""
+    return _load_waits(only, settable_clock.today())
 
 
 @cache_until_changed
-def _load_waits(today: date) -> list[Wait]:
-    clinical_ids = set(get_clinical_services().values_list("pk", flat=True))
+def _load_waits(only: tuple[UUID, ...] | None, today: date) -> list[Wait]:
+    is_wanted = Q() if only is None else Q(pk__in=only)
+    clinical_ids = set(get_clinical_services().filter(is_wanted).values_list("pk", flat=True))
     # Masking needs every part of a listing, and few have anything to mask.
-    listed = get_waiting_time_services()
+    listed = get_waiting_time_services().filter(is_wanted)
     confidential = Service.objects.needing_masking().values("pk")
     plain = listed.exclude(pk__in=confidential).select_related("organization")
     services = list(plain.prefetch_related("terms__term__vocabulary"))

@@ -7,10 +7,9 @@ from datetime import date, timedelta
 from typing import NamedTuple
 
 from localoffer.listings.facets import VenueAccess
-from localoffer.listings.loading import load_venue_access
 from localoffer.listings.presenters.badges import build_outing_badges
-from localoffer.listings.sessions import ListingSession, get_shared_access, present_with_contacts
-from localoffer.models import Booking, Service
+from localoffer.listings.sessions import ListingSession, get_shared_access, load_slot_access, present_with_contacts
+from localoffer.models import Booking
 from localoffer.schedules.descriptions import join_with_and
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.schedules.slots import Slot
@@ -55,7 +54,7 @@ def build_printout(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[Prin
     for session in present_with_contacts(slots, calendar):
         assert session.key is not None
         by_listing[session.key.service_id].append(session)
-    access = load_venue_access(Service.objects.filter(pk__in={slot.service_id for slot in slots}))
+    access = load_slot_access(slots)
     venues = defaultdict(list)
     for slot in slots:
         venues[slot.service_id].append(get_shared_access(slot, access))

@@ -10,7 +10,6 @@ from localoffer.listings.sessions import DAYS_IN_WEEK, ListingSession, find_slot
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.schedules.slots import Recurrence, Slot
 from localoffer.whats_on.filters import ParsedSelection
-from signpost.caching.lookups import cache_until_changed
 
 NEARBY_MILES = 10
 REPEATING = (Recurrence.HOLIDAY_CLUB, Recurrence.DAILY)
@@ -87,12 +86,7 @@ def get_week_highlights(now: datetime, calendar: SchoolCalendar, *, limit: int) 
     available_first = sorted(arrange_slots(activities), key=lambda slot: slot.must_wait)
     chosen = _keep_first(available_first, key=lambda slot: slot.service_id)[:limit]
     chosen.sort(key=lambda slot: slot.starts)
-    return list(_present_highlights(tuple(chosen), calendar))
-
-
-@cache_until_changed
-def _present_highlights(slots: tuple[Slot, ...], calendar: SchoolCalendar) -> list[ListingSession]:
-    return present_slots(slots, calendar, with_access=False)  # their cards have no badges
+    return present_slots(chosen, calendar, with_access=False)  # their cards have no badges
 
 
 def _is_within(slot: Slot, miles: int) -> bool:

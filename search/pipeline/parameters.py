@@ -153,7 +153,8 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
     corrected_query = translation if is_translated else respelled_query
     asks_for_help = parameters.get(HELP_NOW[0]) == HELP_NOW[1]
     unparsed = SearchRequest(truncated) if literal else read_phone_search(truncated)
-    parsed = ParsedQuery() if unparsed else _parse(corrected_query, without, thesaurus.active_thesaurus())
+    has_text = bool(corrected_query) and not unparsed
+    parsed = _parse(corrected_query, without, thesaurus.active_thesaurus()) if has_text else ParsedQuery()
     near = _near(typed["near"], problems) if typed["near"] else parsed.near
     ages = () if any(item.filter == "age" for item in demanded) else _ages(typed["age"], problems)
     hard = _ExplicitFilters(filters, typed, merge_filters(demanded), ages, parsed.preferences, near)

@@ -1,11 +1,11 @@
 """Keep a function's results in memory until a table that it read changes, or the time of day changes them."""
 
 import time
-from collections.abc import Callable, Hashable, Mapping
-from dataclasses import dataclass
+from collections.abc import Callable, Hashable, Iterable, Mapping
+from dataclasses import dataclass, replace
 from datetime import datetime
-from functools import wraps
-from typing import Any, ParamSpec, TypeVar
+from functools import partial, wraps
+from typing import Any, Concatenate, ParamSpec, TypeVar
 
 from django.utils import timezone
 from django.utils.translation import get_language
@@ -16,6 +16,7 @@ from signpost.caching import expiry, table_versions
 MAX_AGE_SECONDS = 3600
 MAX_RESULTS = 512
 
+K = TypeVar("K", bound=Hashable)
 P = ParamSpec("P")
 R = TypeVar("R")
 
@@ -32,6 +33,10 @@ class _Result:
             return False
         is_unchanged = list(map(versions.get, self.versions)) == list(self.versions.values())
         return is_unchanged and time.monotonic() <= self.expires_at
+
+    def pass_on_expiry(self) -> None:
+        if self.changes_at:
+            expiry.expire_in(self.changes_at - timezone.now())
 
 
 def cache_until_changed(function: Callable[P, R]) -> Callable[P, R]:
@@ -56,22 +61,63 @@ def cache_until_changed(function: Callable[P, R]) -> Callable[P, R]:
         key = (tracker.connection.settings_dict["NAME"], get_language(), args, tuple(kwargs.items()))
         result = results.get(key)
         if result is None or not result.is_current(versions):
-            # Drop every outdated result, so that neither erased text nor results for past dates stay in memory.
-            for other_key, other in results.copy().items():
-                if not other.is_current(versions):
-                    results.pop(other_key, None)
-            started = timezone.now()
-            with table_versions.record_reads() as tables, expiry.record_time_left() as time_left:
-                value = function(*args, **kwargs)
+            _drop_outdated(results, versions)
+            result = _work_out(partial(function, *args, **kwargs), versions)
             if len(results) >= MAX_RESULTS:
                 results.clear()
-            read = {table: versions.get(table) for table in tables}
-            changes_at = started + min(time_left) if time_left else None
-            result = results[key] = _Result(value, read, time.monotonic() + MAX_AGE_SECONDS, changes_at)
+            results[key] = result
         tracker.add_reads(result.versions)
-        if result.changes_at:
-            expiry.expire_in(result.changes_at - timezone.now())
+        result.pass_on_expiry()
         shared: R = result.value
         return shared
 
     return cached
+
+
+def cache_each_until_changed(
+    load: Callable[Concatenate[list[K], P], Mapping[K, R]],
+) -> Callable[Concatenate[Iterable[K], P], dict[K, R]]:
+    """Cache each value of a function that loads many records by key, and call it only with the keys that are missing.
+
+    The rules of `cache_until_changed` apply. A visitor's filters may choose the keys, because the selection is not
+    stored. Nor is a key that the function leaves out.
+    """
+    results: dict[Hashable, _Result] = {}
+
+    @wraps(load)
+    def cached(keys: Iterable[K], /, *args: P.args, **kwargs: P.kwargs) -> dict[K, R]:
+        tracker = table_versions.get_tracker()
+        versions = tracker.get_versions()
+        scope = (tracker.connection.settings_dict["NAME"], get_language(), args, tuple(kwargs.items()))
+        stored = {key: results.get((scope, key)) for key in keys}
+        found = {key: result for key, result in stored.items() if result and result.is_current(versions)}
+        if missing := [key for key in stored if key not in found]:
+            _drop_outdated(results, versions)
+            batch = _work_out(partial(load, missing, *args, **kwargs), versions)
+            found |= {key: replace(batch, value=value) for key, value in batch.value.items()}
+            batch.pass_on_expiry()
+            if len(results) >= MAX_RESULTS:
+                results.clear()
+            results.update({(scope, key): result for key, result in found.items()})
+        for result in found.values():
+            tracker.add_reads(result.versions)
+            result.pass_on_expiry()
+        return {key: found[key].value for key in stored if key in found}
+
+    return cached
+
+
+def _work_out(function: Callable[[], Any], versions: Mapping[str, str]) -> _Result:
+    started = timezone.now()
+    with table_versions.record_reads() as tables, expiry.record_time_left() as time_left:
+        value = function()
+    read = {table: versions.get(table) for table in tables}
+    changes_at = started + min(time_left) if time_left else None
+    return _Result(value, read, time.monotonic() + MAX_AGE_SECONDS, changes_at)
+
+
+def _drop_outdated(results: dict[Hashable, _Result], versions: Mapping[str, str]) -> None:
+    """Keep neither erased text nor results for past dates in memory."""
+    for key, result in results.copy().items():
+        if not result.is_current(versions):
+            results.pop(key, None)

@@ -81,12 +81,13 @@ class PageTree:
         """Return whether a privacy setting applies. As in Wagtail, an alias has those of its source."""
         restricted = get_restricted_page_ids()
         return bool(restricted) and any(
-            self.get_source(ancestor).pk in restricted for ancestor in self._get_lineage(node)
+            self.get_source(ancestor).pk in restricted for ancestor in self.get_lineage(node.path)
         )
 
-    def _get_lineage(self, node: PageNode) -> Iterator[PageNode]:
-        paths = (node.path[:length] for length in range(Page.steplen, len(node.path) + 1, Page.steplen))
-        return (self.by_path[path] for path in paths if path in self.by_path)
+    def get_lineage(self, path: str) -> Iterator[PageNode]:
+        """Return the pages from the root to the one with this tree path."""
+        steps = (path[:length] for length in range(Page.steplen, len(path) + 1, Page.steplen))
+        return (self.by_path[step] for step in steps if step in self.by_path)
 
     def get_source(self, node: PageNode) -> PageNode:
         """Return the page that an alias mirrors, or else the page itself."""

@@ -1,8 +1,10 @@
 """Pages stay small, and do a bounded amount of work, however large the directory is."""
 
 import re
+from uuid import uuid4
 
 import pytest
+from bs4 import BeautifulSoup
 from django.core.management import call_command
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
@@ -178,6 +180,23 @@ def test_query_counts_after_a_listing_is_edited(client, django_assert_max_num_qu
         Service.objects.earliest("name").save()
         with django_assert_max_num_queries(budget):
             assert client.get(url).status_code == 200
+
+
+@pytest.mark.usefixtures("directory")
+@pytest.mark.parametrize("query", ["", "?access=step_free", "?cost=free"])
+def test_places_to_go_makes_no_more_queries_for_more_places(client, query):
+    def count_queries(number_of_places):
+        names = [uuid4().hex for _ in range(number_of_places)]
+        Service.objects.bulk_create(Service(name=name, slug=name, is_place_to_go=True) for name in names)
+        with CaptureQueriesContext(connection) as queries:
+            response = client.get(reverse("localoffer:places-to-go") + query)
+        assert len(BeautifulSoup(response.text, "lxml").select(".card")) == 20
+        return len(queries)
+
+    count_queries(20)  # fills the caches that do not depend on listings
+    few = count_queries(1)
+
+    assert count_queries(200) == few
 
 
 @pytest.mark.usefixtures("new_council")

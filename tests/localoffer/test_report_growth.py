@@ -13,7 +13,9 @@ ADDED = 200
 
 
 def count_warm_steps(function):
+    """Count a call straight after a listing is edited, when only the small lookups are still cached."""
     function()
+    Service.objects.filter(name="Saturday club").update(description="Edited.")
     return count_sqlite_steps(function)
 
 

@@ -14,8 +14,8 @@ from governance.indicators.charts import choose_layout, draw_bars
 from governance.indicators.selectors import load_series
 from governance.ui.action_view import GovernanceActionView
 from governance.ui.base import can_view_governance, get_blocking_errors, get_current_person
-from localoffer.maps.markers import build_markers
-from localoffer.maps.views import load_services, map_response
+from localoffer.maps.markers import build_markers, load_listings
+from localoffer.maps.views import map_response
 from localoffer.models import School, SchoolImport
 from localoffer.schools import sufficiency
 from signpost.exports.csv_export import csv_response
@@ -73,7 +73,7 @@ def chart(request: HttpRequest) -> HttpResponse:
 @require_safe
 def markers(request: HttpRequest) -> JsonResponse:
     notes = {school.service_id: _describe_figures(school) for school in _list_schools()}
-    return map_response(build_markers(load_services(notes), notes=notes), considered=len(notes), noun="location")
+    return map_response(build_markers(load_listings(notes), notes=notes), considered=len(notes), noun="location")
 
 
 @user_passes_test(can_view)

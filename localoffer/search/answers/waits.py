@@ -206,7 +206,7 @@ def _score(candidate: _Candidate, question: WaitQuestion, chosen: Sequence[Wait]
         named_details,
         named_as_typed,
         wait.is_clinical,
-        wait in chosen,
+        any(other.service == wait.service for other in chosen),
     )
 
 

@@ -4,7 +4,7 @@ A document's `focus` codes hold its age range in whole years. A request prefers 
 several levels, so a closer fit matches more preferences.
 """
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 from itertools import combinations_with_replacement
 
 from search.query import Preference
@@ -43,16 +43,17 @@ def get_age_codes(minimum: float | None, maximum: float | None, *, kind: str, to
 def get_age_preferences(ages: tuple[float, float], *, has_subject: bool) -> list[Preference]:
     """Return the weak preferences for these ages. With a need or topic there is one, so that the subject leads."""
     wanted = _whole_years(*ages)
-    stated = _prefer(wanted, GOOD, STATED)
+    fits = {years: _fit(years, wanted) for years in combinations_with_replacement(range(OLDEST + 1), 2)}
+    stated = _prefer(fits, GOOD, STATED)
     if has_subject:
         return [stated]
     # A support service is for the whole area, so it goes before one nursery or club that fits as well.
-    support = (_prefer(wanted, level, SUPPORT) for level in (CLOSE, GOOD))
-    return [stated, *support, *(_prefer(wanted, level, STATED, STAGE) for level in LEVELS)]
+    support = (_prefer(fits, level, SUPPORT) for level in (CLOSE, GOOD))
+    return [stated, *support, *(_prefer(fits, level, STATED, STAGE) for level in LEVELS)]
 
 
-def _prefer(wanted: Years, level: float, *prefixes: str) -> Preference:
-    ranges = [years for years in combinations_with_replacement(range(OLDEST + 1), 2) if _fit(years, wanted) >= level]
+def _prefer(fits: Mapping[Years, float], level: float, *prefixes: str) -> Preference:
+    ranges = [years for years, fit in fits.items() if fit >= level]
     return Preference("focus", tuple(_code(prefix, years) for prefix in prefixes for years in ranges), weak=True)
 
 

@@ -1,6 +1,7 @@
 """The Waiting times page, and the same waits in guides and search."""
 
 from datetime import date, timedelta
+from unittest import mock
 
 import pytest
 
@@ -10,6 +11,7 @@ from governance.indicators.defaults import EHC_PLANS_WITHIN_20_WEEKS
 from governance.models import Indicator, Reading
 from localoffer.imports.actions.run import import_services
 from localoffer.models import GuideIndexPage, GuidePage, GuideService, Service
+from localoffer.waiting_times.guides import get_guide_waits
 from tests.factories.governance import BY
 from tests.localoffer.support.council import TODAY, needs, page, text, topics
 from tests.localoffer.support.feeds import a_service
@@ -112,6 +114,16 @@ def test_a_guide_gives_the_local_wait_before_guidance_but_after_a_deadline(clien
     shown = text(page(client, add_guide(section, chosen=[TEAM]).address).select_one(".prose"))
 
     assert shown.index(first) < shown.index(second)
+
+
+def test_a_guide_loads_only_its_own_waits(services):
+    guide = add_guide(GUIDANCE, chosen=[TEAM])
+
+    with mock.patch.object(Service, "from_db", wraps=Service.from_db) as load:
+        waits = get_guide_waits(guide)
+
+    assert [wait.service.name for wait in waits] == [TEAM]
+    assert load.call_count == 1
 
 
 def test_a_guide_with_no_chosen_service_gives_no_wait(client, services):

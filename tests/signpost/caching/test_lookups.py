@@ -14,7 +14,7 @@ from django.utils import timezone
 from wagtail.models import Locale
 
 from signpost.caching import expiry, table_versions
-from signpost.caching.lookups import cache_until_changed
+from signpost.caching.lookups import cache_each_until_changed, cache_until_changed
 
 pytestmark = pytest.mark.usefixtures("committed")
 
@@ -129,3 +129,24 @@ def test_a_result_lasts_until_a_time_that_it_compared_and_tells_its_callers(monk
 
     monkeypatch.setattr(timezone, "now", lambda: noon)
     assert greetings() == ["Good afternoon"]
+
+
+def test_records_cached_one_by_one_are_loaded_together_and_follow_their_tables():
+    loads = []
+
+    @cache_each_until_changed
+    def load_groups(names):
+        loads.append(names)
+        return Group.objects.in_bulk(names, field_name="name")
+
+    Group.objects.bulk_create(Group(name=name) for name in ("test a", "test b", "test c"))
+    assert list(load_groups(["test b", "test a", "unknown"])) == ["test b", "test a"]
+    assert list(load_groups(["test a", "test c", "unknown"])) == ["test a", "test c"]
+    with table_versions.record_reads() as tables:
+        assert list(load_groups(["test c", "test b"])) == ["test c", "test b"]
+    assert loads == [["test b", "test a", "unknown"], ["test c", "unknown"]]
+    assert Group._meta.db_table in tables
+
+    Group.objects.filter(name="test b").delete()
+
+    assert list(load_groups(["test c", "test b"])) == ["test c"]
