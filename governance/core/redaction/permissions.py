@@ -20,6 +20,7 @@ from operator import itemgetter
 from typing import Any, NamedTuple
 
 from django.apps import apps
+from django.db import connection
 from django.db.models import CharField, F, IntegerField, Model, Q, QuerySet, Value
 from django.utils import timezone
 
@@ -378,7 +379,9 @@ def readers_of(subjects: Collection[str]) -> dict[str, list[Reader]]:
 
 def private_row_readers() -> dict[str, list[Reader]]:
     """Map every private row to the bodies that may read it."""
-    private = sorted(_get_private_rows().all())
+    with connection.cursor() as cursor:
+        cursor.execute(*_compile_private_rows())
+        private = sorted(cursor.fetchall())
     found: dict[str, list[Reader]] = {}
     # Each model's readers are cached separately, because a change affects few of them.
     for kind, rows in groupby(private, key=itemgetter(0)):
@@ -390,13 +393,13 @@ _cached_readers_of = cache_until_changed(readers_of)
 
 
 @cache
-def _get_private_rows() -> QuerySet[Any, Any]:
-    """Return a queryset to copy, of each private row's kind and ID. It takes longer to build than to run."""
+def _compile_private_rows() -> tuple[str, tuple[Any, ...]]:
+    """Return the SQL and parameters for each private row's kind and ID. It takes longer to compile than to run."""
     first, *more = (
         rows.order_by().values_list(Value(rows.model._meta.model_name, CharField()), F("pk"))
         for rows in visibility.private_rows()
     )
-    return first.union(*more)
+    return first.union(*more).query.sql_with_params()
 
 
 def readers(found: Iterable[QuerySet]) -> dict[str, list[Reader]]:
