@@ -11,7 +11,6 @@ from governance.core import permissions
 from governance.decisions.actions import amend
 from governance.models import AgendaItem, Edition, Person, Submission
 from governance.overview.editions.admin.facts import SharedFacts
-from governance.overview.next_steps import meetings
 from governance.overview.next_steps.edition_step import (
     EditionStep,
     build_clerk_step,
@@ -39,7 +38,7 @@ def iter_steps(
     elif facts.item is None:
         yield _add_to_agenda(submission, today)
     elif officer is None:
-        yield _on_agenda(facts.item, submission, today)
+        yield _on_agenda(facts, facts.item, submission, today)
     if officer is None or facts.edition.document.overseen_by in officer.led:
         yield from _iter_implication_steps(facts, submission, today)
 
@@ -72,11 +71,11 @@ def _add_to_agenda(submission: Submission, today: date) -> EditionStep:
     )
 
 
-def _on_agenda(item: AgendaItem, submission: Submission, today: date) -> EditionStep:
+def _on_agenda(facts: SharedFacts, item: AgendaItem, submission: Submission, today: date) -> EditionStep:
     meeting = item.meeting
     day = attendance.day_of(meeting)
     # The confirmation of the meeting's other items does not hold this one up.
-    steps = [step for step in meetings.list_steps(meeting, today) if not step.decision_ids]
+    steps = [step for step in facts.loader.list_meeting_steps(meeting, today) if not step.decision_ids]
     body = submission.body
     step = build_from_meeting(steps[0], body, today) if steps else build_meeting_step(body, day)
     return replace(

@@ -14,7 +14,7 @@ from governance.documents import amendments
 from governance.models import Condition, Decision, Edition, Pin, Submission
 from governance.overview.editions.admin.facts import SharedFacts
 from governance.overview.next_steps import call_in as call_in_steps
-from governance.overview.next_steps import drafts, meeting_sign_off, meetings
+from governance.overview.next_steps import drafts, meeting_sign_off
 from governance.overview.next_steps.edition_step import (
     EditionStep,
     build_clerk_step,
@@ -28,6 +28,7 @@ from governance.overview.next_steps.jobs import Job
 from governance.rules import attendance, effective_dates
 from governance.ui.home_tasks import Officer
 from governance.ui.record_urls import get_detail_url
+from signpost.caching.expiry import has_passed
 from signpost.dates import format_date
 
 # How long a delegate has to answer for themselves before the clerk is asked to follow it up.
@@ -41,7 +42,7 @@ def iter_steps(
     decision = facts.loader.decisions.get(submission.pk)
     if decision and not decision.is_settled:
         if officer is None:
-            yield _confirm(decision, today)
+            yield _confirm(facts, decision, today)
     elif decision and (steps := _list_condition_steps(facts, decision, today)):
         yield from steps
     elif decision and (notice := call_in_steps.find_notice_step(decision, today)):
@@ -54,9 +55,9 @@ def iter_steps(
         )
 
 
-def _confirm(decision: Decision, today: date) -> EditionStep:
+def _confirm(facts: SharedFacts, decision: Decision, today: date) -> EditionStep:
     if decision.agenda_item:
-        steps = meetings.list_steps(decision.agenda_item.meeting, today)
+        steps = facts.loader.list_meeting_steps(decision.agenda_item.meeting, today)
     else:
         steps = meeting_sign_off.list_steps_between_meetings(decision.pk, today)
     if own := [step for step in steps if decision.pk in step.decision_ids]:
@@ -97,7 +98,7 @@ def _iter_condition_steps(facts: SharedFacts, condition: Condition, today: date)
     edition = facts.edition
     decision = condition.decision
     if condition.discharge:
-        yield _confirm(condition.discharge, today)
+        yield _confirm(facts, condition.discharge, today)
         return
     changes_url = presenters.get_changes_url(decision)
     if presenters.needs_changes(condition):
@@ -134,7 +135,7 @@ def _take_to_board(facts: SharedFacts, condition: Condition, today: date) -> Edi
     if item is None:
         step = build_clerk_step(body, today, Job.LIST_CONDITION)
         return replace(step, url=presenters.get_listing_url(condition))
-    if item.meeting.starts_at > timezone.now():
+    if not has_passed(item.meeting.starts_at, timezone.now()):
         return build_meeting_step(body, attendance.day_of(item.meeting))
     step = build_clerk_step(body, today, Job.RECORD_WHETHER_MET)
     return replace(step, url=get_detail_url(item))

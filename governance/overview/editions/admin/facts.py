@@ -51,6 +51,8 @@ from governance.models import (
     Workshop,
 )
 from governance.models.hiding.reader import unredacted
+from governance.overview.next_steps.meeting_step import MeetingStep
+from governance.overview.next_steps.meetings import get_steps_by_meeting
 from governance.plan.snapshot import NO_PRIORITIES
 from governance.rules import approval_routes
 from governance.scrutiny.call_in.selectors import get_open_call_ins
@@ -188,6 +190,15 @@ class FactLoader:
         decisions = Decision.records.exclude_replaced().filter(submission__in=self.current_submissions.values())
         decisions = decisions.select_related("body", "confirmation", "agenda_item__meeting").order_by("pk")
         return {decision.submission_id: decision for decision in decisions}
+
+    def list_meeting_steps(self, meeting: Meeting, on: date) -> list[MeetingStep]:
+        """Return a meeting's steps, which are loaded with those of every meeting that the editions wait for."""
+        return get_steps_by_meeting({meeting, *self._awaited_meetings}, on)[meeting.pk]
+
+    @cached_property
+    def _awaited_meetings(self) -> list[Meeting]:
+        unconfirmed = [decision.agenda_item for decision in self.decisions.values() if not decision.is_settled]
+        return [item.meeting for item in (*self.items.values(), *unconfirmed) if item]
 
     @cached_property
     def conditions(self) -> dict[int, list[Condition]]:
