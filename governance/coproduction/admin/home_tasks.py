@@ -12,7 +12,9 @@ from governance.coproduction import selectors
 from governance.coproduction.comments import count_open_comments
 from governance.coproduction.consultations.actions.consultations import DRAFT_STATES
 from governance.models import Body, ConsultationComment, Edition
+from governance.models.hiding.reader import unredacted
 from governance.ui.home_tasks import Officer, Task
+from signpost.caching.lookups import cache_until_changed
 from signpost.home.tasks import Group
 
 
@@ -23,21 +25,27 @@ def get_tasks(officer: Officer) -> Iterator[Task]:
 
 
 def comment_tasks(bodies: list[Body], on: date) -> Iterator[Task]:
-    """Find the drafts with comments to answer or moderate. A consultation can outlast its draft's approval."""
+    jobs = _describe_comment_jobs(frozenset(body.pk for body in bodies))
+    for draft in Edition.objects.filter(pk__in=jobs).order_by("pk"):
+        url = reverse("governance_admin:edition-people", args=[draft.pk])
+        yield Task(on, "Answer comments on a draft", "View comments", draft, url, f"{draft} ({jobs[draft.pk]})")
+
+
+@cache_until_changed
+@unredacted()
+def _describe_comment_jobs(body_ids: frozenset[int]) -> dict[int, str]:
+    """Say how many comments each draft has to answer or moderate. A consultation can outlast its draft's approval."""
     pending = ConsultationComment.objects.pending().filter(consultation__is_private=False)
     to_moderate = Counter(pending.values_list("consultation__edition", flat=True))
     is_draft = Q(state__in=DRAFT_STATES)
     has_pending = Q(pk__in=to_moderate)
-    editions = Edition.objects.filter(is_draft | has_pending, document__overseen_by__in=bodies)
-    drafts = list(editions.order_by("pk"))
-    to_answer = count_open_comments(drafts)
-    for draft in drafts:
-        counts = {"answer": to_answer[draft.pk], "moderate": to_moderate[draft.pk]}
-        jobs = [f"{count} comment{pluralize(count)} to {job}" for job, count in counts.items() if count]
-        if jobs:
-            url = reverse("governance_admin:edition-people", args=[draft.pk])
-            context = f"{draft} ({', '.join(jobs)})"
-            yield Task(on, "Answer comments on a draft", "View comments", draft, url, context)
+    drafts = Edition.objects.filter(is_draft | has_pending, document__overseen_by__in=body_ids)
+    descriptions = {}
+    for draft_id, to_answer in count_open_comments(drafts).items():
+        counts = {"answer": to_answer, "moderate": to_moderate[draft_id]}
+        if jobs := [f"{count} comment{pluralize(count)} to {job}" for job, count in counts.items() if count]:
+            descriptions[draft_id] = ", ".join(jobs)
+    return descriptions
 
 
 def missed_promise_tasks(bodies: list[Body], on: date) -> Iterator[Task]:
