@@ -83,6 +83,13 @@ def _context_site_settings(context: Context) -> SiteSettings:
     return _load_once(context.get("request"), site_settings)
 
 
+def _default_site_settings() -> SiteSettings:
+    """Return the settings for content that is shared between requests, and so has no request of its own."""
+    site = SiteSettings.get_or_blank()
+    site.fill_main_contact()
+    return site
+
+
 @pass_context
 def _context_my_list(context: Context) -> MyList:
     """Return the visitor's list. Error pages may have no request."""
@@ -141,6 +148,7 @@ def environment(**options: Any) -> Environment:
         "absolute_url": _absolute_url,
         "render_cached": render_cached,
         "site_settings": _context_site_settings,
+        "default_site_settings": _default_site_settings,
         "alert_banners": get_alert_banners,
         "header_links": navigation.header_links,
         "footer_sections": navigation.footer_sections,

@@ -1,11 +1,13 @@
 """The public record of what people said, and what was done."""
 
+from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import date
 from urllib.parse import quote
 
 from bs4 import BeautifulSoup
+from django.db.models import prefetch_related_objects
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
@@ -54,19 +56,20 @@ def list_public_records() -> list[PublicRecord]:
     """Return the record of each edition that has a public one, the newest first."""
     editions = selectors.editions_with_public_record().order_by("-pk")
     records = selectors.list_records([edition for edition in editions if not edition.is_withheld])
-    return [PublicRecord(record, get_responses(record.edition, record.themes)) for record in records]
+    responses = defaultdict(list)
+    for response in build_responses(theme for record in records for theme in record.themes):
+        responses[response.theme.edition_id].append(response)
+    return [PublicRecord(record, responses[record.edition.pk]) for record in records]
 
 
-def get_responses(edition: Edition, themes: Iterable[FeedbackTheme] | None = None) -> list[Response]:
-    """Return the answered themes among `themes`, which defaults to the edition's published ones."""
-    if themes is None:
-        themes = selectors.get_themes(edition)
+def build_responses(themes: Iterable[FeedbackTheme]) -> list[Response]:
+    """Return a response for each theme that has been answered. Their editions share the queries."""
     answered = [theme for theme in themes if theme.response_type]
-    if not answered:
-        return []
-    text = _find_public_text(edition) if any(theme.section for theme in answered) else None
-    public_actions = plan_selectors.public_actions({theme.action_id for theme in answered if theme.action_id})
-    responses = [_build_response(theme, text, public_actions.get(theme.action_id or 0)) for theme in answered]
+    texts = _find_public_texts({theme.edition_id for theme in answered if theme.section})
+    actions = plan_selectors.public_actions({theme.action_id for theme in answered if theme.action_id})
+    responses = [
+        _build_response(theme, texts.get(theme.edition_id), actions.get(theme.action_id or 0)) for theme in answered
+    ]
     missed = _find_missed_dates(responses)
     return [replace(response, missed_on=missed.get(response.theme.pk)) for response in responses]
 
@@ -105,19 +108,27 @@ def _quote(text: str) -> str:
     return quote(text, safe="").replace("-", "%2D")  # a text fragment reserves "-"
 
 
-def _find_public_text(edition: Edition) -> _PublicText | None:
-    """Return the approved text or, failing that, the latest board paper's. None if neither is public."""
-    if approved := approval_status.public_pin(edition):
-        return _PublicText(snapshot_html.with_linked_images(approved), edition.get_absolute_url())
-    paper = Paper.objects.filter(pin__edition=edition).public().order_by("pin_id", "pk").last()
-    if paper is None or paper.pin is None:
-        return None
-    markup = snapshot_html.with_linked_images(paper.pin)
-    url = reverse("governance:paper", args=[paper.meeting_id, paper.number])
-    is_latest = edition.page is not None and edition.page.latest_revision_id == paper.pin.revision_id
-    if is_latest:
-        return _PublicText(markup, url)
-    return _PublicText(markup, url, complete_before=timezone.localdate(paper.pin.pinned_at))
+def _find_public_texts(edition_ids: set[int]) -> dict[int, _PublicText]:
+    """Map each ID to the approved text or, failing that, the latest board paper's, if either is public."""
+    editions = Edition.objects.filter(pk__in=edition_ids).select_related("document")
+    accesses = approval_status.get_public_access_by_edition(editions)
+    approved = {pk: access.pin for pk, access in accesses.items() if access.pin}
+    papers = Paper.objects.public().filter(pin__edition__in=edition_ids - approved.keys()).order_by("pin_id", "pk")
+    latest = {paper.pin.edition_id: paper for paper in papers.select_related("pin") if paper.pin}
+    drafts = {pk: paper.pin for pk, paper in latest.items() if paper.pin}
+    pins = [*approved.values(), *drafts.values()]
+    prefetch_related_objects(pins, "files", "edition__document", "edition__page")
+
+    texts = {}
+    for pk, pin in approved.items():
+        texts[pk] = _PublicText(snapshot_html.with_linked_images(pin), pin.edition.get_absolute_url())
+    for pk, pin in drafts.items():
+        url = reverse("governance:paper", args=[latest[pk].meeting_id, latest[pk].number])
+        page = pin.edition.page
+        is_latest = page is not None and page.latest_revision_id == pin.revision_id
+        complete_before = date.max if is_latest else timezone.localdate(pin.pinned_at)
+        texts[pk] = _PublicText(snapshot_html.with_linked_images(pin), url, complete_before)
+    return texts
 
 
 @require_safe

@@ -10,6 +10,7 @@ from governance.documents import draft_diff
 from governance.models import Body, Edition, Implication, ImplicationType, Meeting, Pin, RouteStage, Submission
 from governance.models.hiding.reader import Redactor, redacted
 from governance.states import EditionState
+from signpost.caching.expiry import has_passed
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
@@ -144,7 +145,7 @@ def before_meeting(meeting: Meeting, edition: Edition) -> list[Line]:
     Once the papers are published and the meeting has started, later edits and new requirements are ignored.
     """
     published_at = meeting.papers_published_at
-    if published_at is None or meeting.starts_at > timezone.now():
+    if published_at is None or not has_passed(meeting.starts_at, timezone.now()):
         return for_papers(edition, meeting.body)
     history = Implication.history.filter(edition=edition.pk, history_date__lte=max(published_at, meeting.starts_at))
     statements = {version.id: version for version in history.select_related("kind").order_by("history_id")}

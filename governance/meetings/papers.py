@@ -33,6 +33,7 @@ from governance.models.meetings import PaperQuerySet
 from governance.rules import approval_routes, attendance, exempt_information, terms_of_reference
 from governance.rules.notice_periods import ClearDays
 from governance.states import CALLED_OFF
+from signpost.caching.expiry import has_passed
 from signpost.caching.lookups import cache_until_changed
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
@@ -237,7 +238,7 @@ def status_label(paper: Paper) -> str:
         return "This meeting did not take place"
     if item.is_withdrawn:
         return "Withdrawn"
-    if meeting.starts_at <= timezone.now():
+    if has_passed(meeting.starts_at, timezone.now()):
         return f"Was for the meeting of {meeting.date_stated or format_date(attendance.day_of(meeting))}"
     if paper.is_background:
         return "Background paper"

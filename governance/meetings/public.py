@@ -7,7 +7,7 @@ from typing import Any
 
 from django.core.paginator import Paginator
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import get_object_or_404, redirect
 from django.utils import timezone
 from django.utils.http import urlencode
 from django.views.decorators.http import require_safe
@@ -29,6 +29,7 @@ from governance.scrutiny import selectors as scrutiny_selectors
 from governance.scrutiny.call_in import selectors as call_in_selectors
 from governance.scrutiny.selectors import ScrutinyItem
 from governance.states import CALLED_OFF, HAS_MET, TO_COME
+from governance.ui.public.pages import Content, public_page, render_content
 from signpost.caching.expiry import has_passed
 from signpost.exports.formats import FORMATS
 from signpost.exports.responses import file_response
@@ -89,24 +90,24 @@ class MeetingPage:
         return self.meeting.official_record_url or self.meeting.body.official_record_url
 
 
-@require_safe
-def meetings(request: HttpRequest) -> HttpResponse:
-    return render(request, "governance/meetings/index.html", _get_list_context(request.GET))
+@public_page("body", "year", "page")
+def meetings(**query: str) -> Content:
+    return render_content("governance/meetings/index.html", _get_list_context(query))
 
 
-@require_safe
-def meeting(request: HttpRequest, pk: int) -> HttpResponse:
+@public_page()
+def meeting(pk: int) -> Content | HttpResponse:
     """Show a meeting. A discarded duplicate, whose `continued_as` has its business, redirects there."""
     match = Meeting.objects.select_related("body", "continued_as__body").filter(pk=pk).first()
     if match is None:
         merged = get_object_or_404(Meeting._base_manager, pk=pk, continued_as__isnull=False)
         return redirect("governance:meeting", pk=merged.continued_as_id, permanent=True)
     context = {"page": build_page(match), "corrected_on": corrections.get_corrected_on(match)}
-    return render(request, "governance/meetings/meeting.html", context)
+    return render_content("governance/meetings/meeting.html", context)
 
 
-@require_safe
-def paper(request: HttpRequest, pk: int, number: int) -> HttpResponse:
+@public_page()
+def paper(pk: int, number: int) -> Content:
     """Show a published paper with its implications and outcome."""
     public_paper = _get_paper_or_404(pk, number)
     statements = implications.before_meeting(public_paper.meeting, public_paper.pin.edition) if public_paper.pin else []
@@ -126,7 +127,7 @@ def paper(request: HttpRequest, pk: int, number: int) -> HttpResponse:
         "standing": papers.status_label(public_paper) if decision is None else "",
         "decision": decision,
     }
-    return render(request, "governance/meetings/paper.html", context)
+    return render_content("governance/meetings/paper.html", context)
 
 
 @require_safe
@@ -138,12 +139,12 @@ def paper_file(request: HttpRequest, pk: int, number: int, name: str) -> FileRes
     return serve_file(file)
 
 
-@require_safe
-def printed(request: HttpRequest, pk: int, kind: str) -> HttpResponse:
+@public_page()
+def printed(pk: int, kind: str) -> Content:
     meeting = _get_printable_or_404(pk, kind)
     context = {"meeting": meeting, "kind": kind, "outline": export_registry.KINDS[kind].outline(meeting)}
     supplements = list_supplements(meeting) if kind == MAIN else []
-    return render(request, "governance/meetings/printed.html", context | {"forms": FORMATS, "supplements": supplements})
+    return render_content("governance/meetings/printed.html", context | {"forms": FORMATS, "supplements": supplements})
 
 
 @require_safe

@@ -87,7 +87,9 @@ class Meeting(Ledgered):
     @property
     def has_begun(self) -> bool:
         """Whether it has met, or its start has passed and the clerk has not yet said what became of it."""
-        return self.has_met or (self.state in TO_COME and not self.is_external and self.starts_at <= timezone.now())
+        if self.state in TO_COME:
+            return not self.is_external and has_passed(self.starts_at, timezone.now())
+        return self.has_met
 
     @property
     def has_full_agenda(self) -> bool:

@@ -15,6 +15,7 @@ from django.utils import timezone
 from governance.models import AgendaItem, Body, Decision, Meeting, Membership, Seat, Terms
 from governance.rules import attendance, terms_of_reference
 from governance.rules.attendance import AttendancePeriod, Eligibility, Presence
+from signpost.caching.expiry import has_passed
 from signpost.errors import ErrorDetail
 
 
@@ -140,7 +141,7 @@ def _under_terms(
         taken_at=taken_at,
         in_the_room_only=terms_of_reference.powers_of(in_force).in_the_room_only,
         attendance_elsewhere=nothing_recorded and meeting.body.has_minutes_elsewhere,
-        is_to_come=nothing_recorded and meeting.starts_at > timezone.now(),
+        is_to_come=nothing_recorded and not has_passed(meeting.starts_at, timezone.now()),
         not_said=not_said,
         when=when,
         clause=in_force.clause if in_force else "",

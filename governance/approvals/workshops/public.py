@@ -1,14 +1,13 @@
 """The public record of a workshop."""
 
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, render
-from django.views.decorators.http import require_safe
+from django.shortcuts import get_object_or_404
 
 from governance.core.ledger import visibility
 from governance.documents import routes
+from governance.ui.public.pages import Content, public_page, render_content
 
 
-@require_safe
-def workshop(request: HttpRequest, pk: int) -> HttpResponse:
+@public_page()
+def workshop(pk: int) -> Content:
     public = routes.public_workshops().filter(edition__document__in=visibility.public_documents())
-    return render(request, "governance/approvals/workshop.html", {"workshop": get_object_or_404(public, pk=pk)})
+    return render_content("governance/approvals/workshop.html", {"workshop": get_object_or_404(public, pk=pk)})

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from django.db.models import Count, Prefetch, QuerySet
 
 from governance.coproduction.sections import section_headings
+from governance.coproduction.selectors import current_themes
 from governance.models import (
     Consultation,
     ConsultationComment,
@@ -53,9 +54,7 @@ def count_comments(consultation: Consultation) -> CommentCounts:
 
 def tagged_themes(consultation: Consultation) -> QuerySet[FeedbackTheme]:
     """Return the published themes of the comments, each with a `comment_count`, the most common first."""
-    themes = FeedbackTheme.objects.filter(
-        is_removed=False, is_private=False, comments__in=consultation.comments.for_officers()
-    )
+    themes = current_themes().filter(is_private=False, comments__in=consultation.comments.for_officers())
     return themes.annotate(comment_count=Count("comments")).order_by("-comment_count", "pk")
 
 

@@ -1,13 +1,10 @@
 """The public register of decisions, each decision's page, and the exact text that was decided."""
 
 from collections.abc import Callable
-from datetime import date
 from functools import wraps
-from typing import Any
 
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse, JsonResponse
-from django.shortcuts import redirect, render
-from django.utils import timezone
+from django.shortcuts import redirect
 from django.views.decorators.http import require_safe
 
 from governance.decisions import correction_notes, follow_up, shortfalls
@@ -15,16 +12,16 @@ from governance.decisions import selectors as decision_selectors
 from governance.decisions.public import decision_list, decision_records
 from governance.decisions.public import presenters as decision_presenters
 from governance.models import Decision
-from governance.ui.public.cache import cache_as_public
+from governance.ui.public.pages import Content, public_page, render_content
 from signpost.exports import csv_export, letterhead
 from signpost.resources import package_path
 
 COLUMNS = ["id", "title", "body", "meeting_date", "outcome", "adopted", "page_url", "fingerprint", "record", "notice"]
 
 
-@require_safe
-def register(request: HttpRequest) -> HttpResponse:
-    return render(request, "governance/decisions/index.html", {"register": decision_list.build_page(request.GET)})
+@public_page(*decision_list.FILTERS, "page")
+def register(**query: str) -> Content:
+    return render_content("governance/decisions/index.html", {"register": decision_list.build_page(query)})
 
 
 @require_safe
@@ -56,15 +53,13 @@ def register_csv(request: HttpRequest) -> HttpResponse:
     return response
 
 
-def redirect_if_replaced(
-    view: Callable[[HttpRequest, int], HttpResponse],
-) -> Callable[[HttpRequest, int], HttpResponse]:
+def redirect_if_replaced(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
     """Redirect permanently from a re-recorded decision's URL to its replacement."""
 
     @wraps(view)
     def wrapper(request: HttpRequest, pk: int) -> HttpResponse:
         try:
-            return view(request, pk)
+            return view(request, pk=pk)
         except Http404:
             if (replacement := _get_replacement(pk)) and request.resolver_match:
                 return redirect(f"governance:{request.resolver_match.url_name}", pk=replacement.pk, permanent=True)
@@ -73,44 +68,27 @@ def redirect_if_replaced(
     return wrapper
 
 
-@require_safe
 @redirect_if_replaced
-def decision(request: HttpRequest, pk: int) -> HttpResponse:
-    try:
-        context = _load_page_context(pk, timezone.localdate())
-    except Http404:
-        return _render_public_summary(request, pk)
-    page = context["page"]
-    if page.aftermath.corrected_by and (response := _redirect_to_correction(request, page.decision)):
-        return response
-    if page.decision.is_text_correction:
-        return render(request, "governance/decisions/text_correction.html", dict(context))
-    return render(request, "governance/decisions/decision.html", dict(context))
-
-
-def _redirect_to_correction(request: HttpRequest, recorded: Decision) -> HttpResponse | None:
+@public_page("version")
+def decision(pk: int, version: str = "") -> Content | HttpResponse:
     """Redirect to the corrected decision, unless the reader asked for the earlier record."""
-    latest = decision_selectors.get_version_to_publish(recorded)
-    if latest == recorded or request.GET.get("version") == "earlier":
-        return None
-    return redirect(latest)
-
-
-@cache_as_public
-def _load_page_context(pk: int, today: date) -> dict[str, Any]:
-    """Raise Http404 unless the decision is wholly public. `today` is part of the cache key."""
-    page = decision_presenters.build_page(_get_public_or_404(pk))
-    # The notices depend on the time, so each request writes them. Load the related rows that they use now.
-    follow_up.describe(page.aftermath)
-    return {"page": page, "route": decision_presenters.build_route(page.edition) if page.edition else ()}
-
-
-def _render_public_summary(request: HttpRequest, pk: int) -> HttpResponse:
-    in_part = _get_partly_public(pk)
-    if in_part is None:
+    public_decision = decision_presenters.find_public_decision(pk)
+    recorded = public_decision or _get_partly_public(pk)
+    if recorded is None:
         raise Http404
-    if response := _redirect_to_correction(request, in_part):
-        return response
+    latest = decision_selectors.get_version_to_publish(recorded)
+    if latest != recorded and version != "earlier":
+        return redirect(latest)
+    if public_decision is None:
+        return _render_public_summary(recorded)
+    page = decision_presenters.build_page(public_decision)
+    context = {"page": page, "route": decision_presenters.build_route(page.edition) if page.edition else ()}
+    if public_decision.is_text_correction:
+        return render_content("governance/decisions/text_correction.html", context)
+    return render_content("governance/decisions/decision.html", context)
+
+
+def _render_public_summary(in_part: Decision) -> Content:
     context = {
         "decision": in_part,
         "part": decision_records.public_part(in_part),
@@ -121,7 +99,7 @@ def _render_public_summary(request: HttpRequest, pk: int) -> HttpResponse:
         "redatings": correction_notes.describe_redating(in_part),
         "shortfalls": shortfalls.describe(in_part, is_private=True),
     }
-    return render(request, "governance/decisions/public_summary.html", context)
+    return render_content("governance/decisions/public_summary.html", context)
 
 
 @require_safe
@@ -148,20 +126,20 @@ def verifier(request: HttpRequest) -> FileResponse:
     )
 
 
-@require_safe
-def changes(request: HttpRequest, pk: int) -> HttpResponse:
+@public_page()
+def changes(pk: int) -> Content | HttpResponse:
     """Show the changes to the text since the same body's last decision on the edition."""
     page = decision_presenters.build_page(_get_public_or_404(pk))
     if page.difference is None:
         return redirect(page.decision)
     if page.decision.is_text_correction:
         return redirect(page.decision, permanent=True)
-    return render(request, "governance/decisions/changes.html", {"page": page})
+    return render_content("governance/decisions/changes.html", {"page": page})
 
 
-@require_safe
 @redirect_if_replaced
-def text(request: HttpRequest, pk: int) -> HttpResponse:
+@public_page()
+def text(pk: int) -> Content | HttpResponse:
     """Show the decided text, rendered only from its snapshot."""
     public_decision = _get_public_or_404(pk)
     context = {
@@ -169,7 +147,7 @@ def text(request: HttpRequest, pk: int) -> HttpResponse:
         "pin": public_decision.pin,
         "corrections": decision_presenters.list_corrections(public_decision),
     }
-    return render(request, "governance/decisions/text.html", context)
+    return render_content("governance/decisions/text.html", context)
 
 
 def _is_count(text: str) -> bool:

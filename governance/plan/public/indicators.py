@@ -1,7 +1,7 @@
 """Public indicator pages, with their charts and downloads."""
 
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
-from django.shortcuts import get_object_or_404, render
+from django.shortcuts import get_object_or_404
 from django.utils import timezone
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_safe
@@ -13,6 +13,7 @@ from governance.plan import measures
 from governance.plan.public.views import list_plan_measures
 from governance.plan.scorecard import get_scorecard
 from governance.plan.selectors import revisions_of
+from governance.ui.public.pages import Content, public_page, render_content
 from governance.ui.public.slugs import get_by_slug
 from signpost.dates import format_date
 from signpost.exports import csv_export
@@ -20,21 +21,21 @@ from signpost.exports import csv_export
 CSV_COLUMNS = ["area_code", "area_name", "period", "value", "symbol", "unit", "source", "release", "kind"]
 
 
-@require_safe
-def index(request: HttpRequest) -> HttpResponse:
+@public_page()
+def index() -> Content:
     context = {"scorecard": get_scorecard(timezone.localdate()), "format_date": format_date, "sparkline": sparkline}
-    return render(request, "governance/indicators/index.html", context)
+    return render_content("governance/indicators/index.html", context)
 
 
-@require_safe
-def detail(request: HttpRequest, slug: str) -> HttpResponse:
+@public_page()
+def detail(slug: str) -> Content:
     indicator = _get_indicator(slug)
     context = {
         "indicator": indicator,
         "series": selectors.get_series(indicator),
         "plan_measures": list_plan_measures(indicator),
     }
-    return render(request, "governance/indicators/indicator.html", context)
+    return render_content("governance/indicators/indicator.html", context)
 
 
 @require_safe

@@ -4,16 +4,14 @@ from datetime import date
 from itertools import chain
 from typing import Any
 
-from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, render
+from django.http import Http404
+from django.shortcuts import get_object_or_404
 from django.utils import timezone
-from django.views.decorators.http import require_safe
 
 from governance.core.ledger import corrections
 from governance.documents import approval_status, text_diff
 from governance.evidence.selectors import get_priority_evidence
-from governance.models import Ambition, Decision, Indicator, PlanYear, ReportingRound
-from governance.models.hiding.reader import as_the_public
+from governance.models import Decision, Indicator, PlanYear
 from governance.plan import listings, measures, selectors
 from governance.plan.outturn.presenters import load_results
 from governance.plan.outturn.selectors import find_outturn
@@ -22,35 +20,39 @@ from governance.plan.public.presenters import SHORT_LABELS, Overview, Timeline, 
 from governance.plan.rounds.selectors import get_open_round
 from governance.plan.strategy import choose_public_titles, find_public_strategy
 from governance.ui.public.cache import cache_as_public
+from governance.ui.public.pages import Content, public_page, render_content
 
 
-@require_safe
-def current(request: HttpRequest) -> HttpResponse:
+@public_page()
+def current() -> Content:
     today = timezone.localdate()
     years = _load_years(today)
     plan_year = selectors.current_year(today, years=years)
-    return _render_year(request, plan_year, years) if plan_year else render(request, "governance/plan/no_plan.html")
+    return _render_year(plan_year, years) if plan_year else render_content("governance/plan/no_plan.html", {})
 
 
-@require_safe
-def year(request: HttpRequest, year: str) -> HttpResponse:
+@public_page()
+def year(year: str) -> Content:
     years = _load_years(timezone.localdate())
-    return _render_year(request, _find_year(year, years), years)
+    return _render_year(_find_year(year, years), years)
 
 
-@require_safe
-def priority(request: HttpRequest, year: str, number: int) -> HttpResponse:
+@public_page()
+def priority(year: str, number: int) -> Content:
     today = timezone.localdate()
-    context = _load_priority_context(year, number, today)
-    plan_year = context["year"]
-    progress = selectors.priority_progress(context["priority"])
+    plan_year = _find_year(year, _load_years(today))
+    plan_priority = get_object_or_404(selectors.priorities(plan_year), number=number)
+    progress = selectors.priority_progress(plan_priority)
+    rounds = selectors.closed_rounds(plan_year)
     priority_measures = _load_measures(plan_year, today).get(progress.priority.pk, [])
-    context = context | {
+    context = {
         **_build_plan_context(plan_year, today),
+        "priority": plan_priority,
+        "evidence": get_priority_evidence(plan_priority, today),
         "progress": progress,
-        "overview": Overview(progress.actions, _load_rounds(plan_year)),
-        "round_corrections": _load_round_corrections(plan_year),
-        "open_round": _load_open_round(plan_year),
+        "overview": Overview(progress.actions, rounds),
+        "round_corrections": corrections.get_public_corrections(rounds),
+        "open_round": get_open_round(plan_year),
         "timeline": Timeline(plan_year, today),
         "measures": priority_measures,
         "measure_totals": count_measures(priority_measures),
@@ -58,17 +60,16 @@ def priority(request: HttpRequest, year: str, number: int) -> HttpResponse:
         "decisions": _find_cited_decisions([progress]),
         "labels": SHORT_LABELS,
     }
-    return render(request, "governance/plan/priority.html", context)
+    return render_content("governance/plan/priority.html", context)
 
 
-@require_safe
-@as_the_public()
-def outturn(request: HttpRequest, year: str) -> HttpResponse:
-    published = find_outturn(_find_year(year, selectors.approved_years()))
+@public_page()
+def outturn(year: str) -> Content:
+    published = find_outturn(_find_year(year, _load_years(timezone.localdate())))
     if published is None:
         raise Http404
     context = {"year": published.year, "results": load_results(published), "labels": SHORT_LABELS}
-    return render(request, "governance/plan/outturn.html", context)
+    return render_content("governance/plan/outturn.html", context)
 
 
 def list_plan_measures(indicator: Indicator) -> list[tuple[PlanYear, measures.MeasureProgress]]:
@@ -84,67 +85,26 @@ def list_plan_measures(indicator: Indicator) -> list[tuple[PlanYear, measures.Me
     ]
 
 
-_load_all_years = cache_as_public(selectors.list_years)
-_load_progress = cache_as_public(selectors.priorities_with_progress)
-_load_rounds = cache_as_public(selectors.closed_rounds)
-_load_open_round = cache_as_public(get_open_round)
-_load_revisions = cache_as_public(selectors.revisions_of)
-_load_plan_measures = cache_as_public(measures.for_plan)
-_load_outturn = cache_as_public(find_outturn)
-_load_strategy = cache_as_public(find_public_strategy)
-
-
 @cache_as_public
 def _load_years(today: date) -> list[PlanYear]:
-    return selectors.approved_years(today, years=_load_all_years())
+    return selectors.approved_years(today)
 
 
+@cache_as_public
 def _load_measures(year: PlanYear, today: date) -> measures.ByPriority:
-    return _load_plan_measures(year, today, approved=tuple(_load_years(today)))
+    return measures.for_plan(year, today, approved=tuple(_load_years(today)))
 
 
-@cache_as_public
-def _load_round_corrections(year: PlanYear) -> dict[ReportingRound, date]:
-    return corrections.get_public_corrections(_load_rounds(year))
-
-
-@cache_as_public
-def _load_titles(year: PlanYear, today: date) -> dict[int, str]:
-    strategy = _load_strategy(year.edition.document.delivers_id, today)
-    return choose_public_titles(list(year.priorities.filter(is_removed=False)), strategy)
-
-
-@cache_as_public
-def _load_ambitions(year: PlanYear) -> list[Ambition]:
-    return list(selectors.ambitions(year))
-
-
-@cache_as_public
-def _load_difference(year: PlanYear, today: date) -> text_diff.Difference | None:
+def _compare_with_first(revisions: list[PlanYear], year: PlanYear, today: date) -> text_diff.Difference | None:
     """Compare a revised plan with its first public edition."""
-    first = _load_revisions(year, today)[0]
-    before, after = (approval_status.public_pin(version.edition, today) for version in (first, year))
+    before, after = (approval_status.public_pin(version.edition, today) for version in (revisions[0], year))
     return text_diff.between(before, after) if before and after and before != after else None
-
-
-@cache_as_public
-def _load_decisions(ids: frozenset[int]) -> dict[int, Decision]:
-    return Decision.records.open().exclude_replaced().in_bulk(ids)
 
 
 def _find_cited_decisions(plan: list[PriorityProgress]) -> dict[int, Decision]:
     """Return the public decisions that amendments cite, by ID."""
-    return _load_decisions(
-        frozenset(amendment.decision_id for amendment in selectors.amendments_in(plan) if amendment.decision_id)
-    )
-
-
-@cache_as_public
-def _load_priority_context(year: str, number: int, today: date) -> dict[str, Any]:
-    """Return the parts of a priority's page that a progress update does not change."""
-    plan_year = _find_year(year, _load_years(today))
-    plan_priority = get_object_or_404(selectors.priorities(plan_year), number=number)
-    return {"year": plan_year, "priority": plan_priority, "evidence": get_priority_evidence(plan_priority, today)}
+    ids = {amendment.decision_id for amendment in selectors.amendments_in(plan) if amendment.decision_id}
+    return Decision.records.open().exclude_replaced().in_bulk(ids)
 
 
 def _find_year(slug: str, years: list[PlanYear]) -> PlanYear:
@@ -156,33 +116,35 @@ def _find_year(slug: str, years: list[PlanYear]) -> PlanYear:
 
 def _build_plan_context(year: PlanYear, today: date) -> dict[str, Any]:
     """Return the facts that a plan's page shares with its priorities' pages."""
+    strategy = find_public_strategy(year.edition.document.delivers_id, today)
     return {
         "year": year,
         "has_started": year.starts_on <= today,
         "has_ended": year.ends_on < today,
         "main_plan": selectors.current_year(today, years=_load_years(today)),
-        "outturn": _load_outturn(year, today),
-        "strategy": _load_strategy(year.edition.document.delivers_id, today),
-        "titles": _load_titles(year, today),
+        "outturn": find_outturn(year, today),
+        "strategy": strategy,
+        "titles": choose_public_titles(list(year.priorities.filter(is_removed=False)), strategy),
     }
 
 
-def _render_year(request: HttpRequest, year: PlanYear, years: list[PlanYear]) -> HttpResponse:
+def _render_year(year: PlanYear, years: list[PlanYear]) -> Content:
     today = timezone.localdate()
-    plan = _load_progress(year, today)
-    rounds = _load_rounds(year)
+    plan = selectors.priorities_with_progress(year, today)
+    rounds = selectors.closed_rounds(year)
     others = [other for other in years if other != year]
     running = [other for other in others if other.starts_on <= today <= other.ends_on]
     previous = next((other for other in years if other.key == year.follows_id), None)
     by_priority = _load_measures(year, today)
+    revisions = selectors.revisions_of(year, today) if year.original_id else []
     context = {
         **_build_plan_context(year, today),
-        "previous_outturn": _load_outturn(previous, today) if previous else None,
+        "previous_outturn": find_outturn(previous, today) if previous else None,
         "other_current": running,
         "other_years": [other for other in others if other not in running],
         "overview": Overview([action for progress in plan for action in progress.actions], rounds),
-        "round_corrections": _load_round_corrections(year),
-        "open_round": _load_open_round(year),
+        "round_corrections": corrections.get_public_corrections(rounds),
+        "open_round": get_open_round(year),
         "cards": [(progress, Overview(progress.actions, rounds)) for progress in plan],
         "measures": by_priority,
         "off_course": [measure for measure in measures.in_order(by_priority) if measure.verdict.is_on_course is False],
@@ -192,10 +154,10 @@ def _render_year(request: HttpRequest, year: PlanYear, years: list[PlanYear]) ->
         "withdrawn_count": sum(len(progress.withdrawn) for progress in plan),
         "amendments": selectors.amendments_in(plan)[::-1],
         "decisions": _find_cited_decisions(plan),
-        "revisions": _load_revisions(year, today) if year.original_id else [],
-        "difference": _load_difference(year, today) if year.original_id else None,
+        "revisions": revisions,
+        "difference": _compare_with_first(revisions, year, today) if revisions else None,
         "origins": group_origins(plan),
-        "ambitions": _load_ambitions(year),
+        "ambitions": list(selectors.ambitions(year)),
         "labels": SHORT_LABELS,
     }
-    return render(request, "governance/plan/year.html", context)
+    return render_content("governance/plan/year.html", context)

@@ -29,5 +29,9 @@ def find_terms(request: HttpRequest | None, markup: str) -> list[tuple[str, str]
     match = request.resolver_match if request else None
     if match is None or match.namespace != "governance" or "token" in match.kwargs:
         return []
+    return list_terms(markup)
+
+
+def list_terms(markup: str) -> list[tuple[str, str]]:
     text = _TAG.sub(" ", markup)
     return [(term, meaning) for pattern, term, meaning in _TERMS if re.search(pattern, text)]

@@ -1,15 +1,20 @@
 """The public co-production page, and what it must not show."""
 
 import pytest
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
 from governance.approvals.actions import submit
 from governance.coproduction import actions, selectors
 from governance.coproduction import public as views
+from governance.coproduction.consultations.actions import consultations
+from governance.coproduction.consultations.selectors import tagged_themes
 from governance.core.ledger import chain
 from governance.models import Access
 from governance.rules.types import Privacy
 from tests.factories import governance as making
+from tests.governance.coproduction.consultations.support import consultation_details
 from tests.governance.support import approval_rounds, officers, plans
 from tests.governance.support.public_pages import history_url
 
@@ -73,11 +78,11 @@ def test_an_approved_edition_and_its_record_link_to_each_other(client, cast, edi
 def test_a_plan_action_is_linked_only_once_its_plan_is_approved(cast, edition, theme):
     action = plans.draft_plan(cast).action
     respond(cast, theme, action=action)
-    assert views.get_responses(edition)[0].action is None
+    assert views.build_responses(selectors.get_themes(edition))[0].action is None
 
     approval_rounds.adopt(cast, action.priority.year.edition)
 
-    assert views.get_responses(edition)[0].action == action
+    assert views.build_responses(selectors.get_themes(edition))[0].action == action
 
 
 @pytest.mark.slow
@@ -106,3 +111,32 @@ def test_a_private_drafts_record_is_hidden_from_the_public_other_officers_and_th
     exported = (tmp_path / "ledger.jsonl").read_text()
     assert "Waits are" not in exported
     assert "Urgent." not in exported
+
+
+def test_the_records_queries_do_not_grow_with_the_editions(cast):
+    def count_after_adopting(slug):
+        edition = approval_rounds.draft(cast, slug=slug)
+        theme = actions.save_theme(edition=edition, title="Waiting", you_said="Waits are long.", by=cast.lead)
+        respond(cast, theme, section="What we will do")
+        approval_rounds.adopt(cast, edition)
+        views.list_public_records()
+        with CaptureQueriesContext(connection) as queries:
+            records = views.list_public_records()
+        assert all(record.responses[0].section_url for record in records)
+        return len(records), sum("cms_tableversion" not in query["sql"] for query in queries)
+
+    count_after_adopting("2030")
+    (few, for_few), (more, for_more) = count_after_adopting("2031"), count_after_adopting("2032")
+
+    assert (few, more) == (2, 3)
+    assert for_more == for_few
+
+
+def test_a_consultations_themes_come_with_the_groups_that_raised_them(cast, edition, theme, django_assert_num_queries):
+    consultation = consultations.create_consultation(edition=edition, by=cast.lead, **consultation_details())
+    comment = consultation.comments.create(token="a", section=1, text="Raw", public_text="Slow.", status="approved")
+    comment.themes.add(theme)
+    themes = list(tagged_themes(consultation))
+
+    with django_assert_num_queries(0):
+        assert [tagged.raised_by for tagged in themes] == [["Families"]]

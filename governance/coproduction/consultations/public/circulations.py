@@ -19,7 +19,7 @@ from governance.coproduction.consultations.permissions import can_read_answers, 
 from governance.coproduction.consultations.public.views import return_late_comment
 from governance.coproduction.consultations.screening import get_screening
 from governance.coproduction.consultations.selectors import CommentAnswers, list_comment_answers
-from governance.coproduction.public import Response, get_responses
+from governance.coproduction.public import Response, build_responses
 from governance.coproduction.sections import split_sections
 from governance.core.files import snapshot_html
 from governance.core.files.responses import serve_file
@@ -55,8 +55,8 @@ def get_answers(reviewer: Reviewer) -> ReviewerAnswers:
     waiting = [row.comment for row in own_rows if _is_waiting(row)]
     updating = [comment for comment in waiting if comment.answer_sent_on]
     return ReviewerAnswers(
-        own=get_responses(edition, selectors.get_themes(edition, with_private=True).filter(pk__in=own_ids)),
-        others=get_responses(edition, selectors.get_themes(edition).filter(pk__in=other_ids)),
+        own=build_responses(selectors.get_themes(edition, with_private=True).filter(pk__in=own_ids)),
+        others=build_responses(selectors.get_themes(edition).filter(pk__in=other_ids)),
         has_commented=reviewer.comments.counted().exists(),
         waiting_count=len(waiting) - len(updating),
         updating_count=len(updating),

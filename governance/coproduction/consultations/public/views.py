@@ -15,31 +15,32 @@ from governance.coproduction.consultations.actions import comments
 from governance.coproduction.consultations.forms import AgreementForm, CommentForm
 from governance.coproduction.consultations.screening import get_screening
 from governance.coproduction.consultations.selectors import count_agreement, count_comments_by_group
-from governance.coproduction.public import get_responses
+from governance.coproduction.public import build_responses
 from governance.coproduction.sections import Section, section_headings, select_for_agreement, split_sections
 from governance.core.files import snapshot_html
 from governance.core.files.responses import serve_file
 from governance.models import Consultation, ConsultationComment
+from governance.ui.public.pages import Content, public_page, render_content
 from signpost.inputs.csrf import check_origin
 
 COMMENTS_PER_PAGE = 50
 
 
-@require_safe
-def index(request: HttpRequest) -> HttpResponse:
+@public_page()
+def index() -> Content:
     consultations = list(Consultation.objects.public())
     context = {
         "open": [consultation for consultation in reversed(consultations) if consultation.is_open],
         "closed": [consultation for consultation in consultations if not consultation.is_open],
     }
-    return render(request, "governance/coproduction/consultations/index.html", context)
+    return render_content("governance/coproduction/consultations/index.html", context)
 
 
-@require_safe
-def detail(request: HttpRequest, pk: int) -> HttpResponse:
+@public_page()
+def detail(pk: int) -> Content:
     consultation = _get_consultation(pk)
     context = {"consultation": consultation, "sections": _get_sections(consultation)}
-    return render(request, "governance/coproduction/consultations/consultation.html", context)
+    return render_content("governance/coproduction/consultations/consultation.html", context)
 
 
 @require_safe
@@ -50,8 +51,8 @@ def file(request: HttpRequest, pk: int, sha256: str, name: str) -> FileResponse:
     raise Http404
 
 
-@require_safe
-def results(request: HttpRequest, pk: int) -> HttpResponse:
+@public_page("page")
+def results(pk: int, **query: str) -> Content:
     consultation = _get_consultation(pk)
     if not consultation.results_published_on:
         raise Http404
@@ -61,12 +62,12 @@ def results(request: HttpRequest, pk: int) -> HttpResponse:
         "counts": selectors.count_comments(consultation),
         "by_group": count_comments_by_group(consultation),
         "agreement": count_agreement(consultation),
-        "responses": get_responses(consultation.edition, selectors.tagged_themes(consultation)),
-        "comments": Paginator(approved, COMMENTS_PER_PAGE).get_page(request.GET.get("page")),
+        "responses": build_responses(selectors.tagged_themes(consultation)),
+        "comments": Paginator(approved, COMMENTS_PER_PAGE).get_page(query.get("page")),
         "page_url": "?page={}#comments".format,
         "headings": section_headings(consultation.pin),
     }
-    return render(request, "governance/coproduction/consultations/results.html", context)
+    return render_content("governance/coproduction/consultations/results.html", context)
 
 
 @csrf_exempt

@@ -1,13 +1,9 @@
 """A document's versions: who approved them, how they differ and what families changed."""
 
-from datetime import date
 from typing import Any
 
 from django.db.models import prefetch_related_objects
-from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import render
-from django.utils import timezone
-from django.views.decorators.http import require_safe
+from django.http import Http404
 
 from governance.approvals.prior_approvals import selectors as prior_approvals
 from governance.approvals.public import get_route_steps
@@ -17,14 +13,14 @@ from governance.core.ledger import visibility
 from governance.documents import corrections
 from governance.documents import selectors as document_selectors
 from governance.documents.selectors import PublicEdition
-from governance.models import Document, Edition
+from governance.models import Document
 from governance.overview.editions.public import presenters
-from governance.ui.public.cache import cache_as_public
+from governance.ui.public.pages import Content, public_page, render_content
 from governance.ui.public.slugs import get_by_slug
 
 
-@require_safe
-def document_history(request: HttpRequest, document: str) -> HttpResponse:
+@public_page()
+def document_history(document: str) -> Content:
     """Show the approval of the version in force, the drafts on their way, and the earlier versions."""
     found = get_by_slug(document, visibility.public_documents())
     prefetch_related_objects([found], "editions")
@@ -40,14 +36,14 @@ def document_history(request: HttpRequest, document: str) -> HttpResponse:
         "approval": _load_approval(public) if public else None,
         "coproduced": coproduced,
         "changes": {version: presenters.list_changes(version) for version in coproduced if version in current},
-        "text_versions": {version: _load_versions(version.pk, overview.on) for version in entry.pending},
+        "text_versions": {version: versions.list_public_versions(version) for version in entry.pending},
         "assumptions": {version: document_selectors.assumption(version) for version in overview.on_its_route},
     }
-    return render(request, "governance/documents/history.html", context)
+    return render_content("governance/documents/history.html", context)
 
 
-@require_safe
-def edition_approval(request: HttpRequest, document: str, edition: str) -> HttpResponse:
+@public_page()
+def edition_approval(document: str, edition: str) -> Content:
     """Show the approval of one version that is or was in force."""
     editions = get_by_slug(document, Document.objects.all()).editions.select_related("document")
     public = document_selectors.public_edition(get_by_slug(edition, editions))
@@ -57,7 +53,7 @@ def edition_approval(request: HttpRequest, document: str, edition: str) -> HttpR
         "approval": _load_approval(public),
         "has_coproduction": coproduction_selectors.has_public_record(public.edition),
     }
-    return render(request, "governance/documents/edition_approval.html", context)
+    return render_content("governance/documents/edition_approval.html", context)
 
 
 def _load_approval(public: PublicEdition) -> dict[str, Any]:
@@ -65,22 +61,16 @@ def _load_approval(public: PublicEdition) -> dict[str, Any]:
         "public": public,
         "prior": prior_approvals.find_accepted(public.edition),
         "route": get_route_steps(public.edition, public),
-        "versions": _load_versions(public.edition.pk, public.on) if public.pin else [],
+        "versions": versions.list_public_versions(public.edition) if public.pin else [],
         "corrections": corrections.list_corrections(public.pin),
     }
 
 
-@cache_as_public
-def _load_versions(edition_id: int, today: date) -> list[versions.Version]:
-    """Return the rows of an edition's table. `today` is part of the cache key."""
-    return versions.list_public_versions(Edition.objects.get(pk=edition_id))
-
-
-@require_safe
-def compare(request: HttpRequest, document: str, edition: str) -> HttpResponse:
+@public_page("from", "to")
+def compare(document: str, edition: str, **query: str) -> Content:
     found = get_by_slug(edition, get_by_slug(document, visibility.public_documents()).editions.all())
-    rows = _load_versions(found.pk, timezone.localdate())
-    comparison = versions.compare(rows, request.GET.get("from", ""), request.GET.get("to", ""))
+    rows = versions.list_public_versions(found)
+    comparison = versions.compare(rows, query.get("from", ""), query.get("to", ""))
     if comparison is None:
         raise Http404
-    return render(request, "governance/documents/compare.html", {"edition": found, "comparison": comparison})
+    return render_content("governance/documents/compare.html", {"edition": found, "comparison": comparison})

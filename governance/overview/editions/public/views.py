@@ -2,7 +2,7 @@
 
 from django.db.models import prefetch_related_objects
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import redirect, render
+from django.shortcuts import redirect
 from django.views.decorators.http import require_safe
 
 from governance.approvals.prior_approvals import selectors as prior_approvals
@@ -19,45 +19,46 @@ from governance.overview.editions.public import presenters
 from governance.overview.editions.public.layout import load_layout
 from governance.plan.public.presenters import list_edition_plans
 from governance.states import EditionState
+from governance.ui.public.pages import Content, public_page, render_content
 from governance.ui.public.slugs import get_by_slug
 from signpost.exports.formats import available_formats
 from signpost.exports.responses import file_response
 
 
-@require_safe
-def documents(request: HttpRequest) -> HttpResponse:
+@public_page()
+def documents() -> Content:
     """List the documents, with links to their texts and the progress of each draft."""
     entries = presenters.build_pages(document_selectors.documents())
-    return render(
-        request, "governance/documents/index.html", {"documents": entries, "steps": presenters.load_steps(entries)}
+    return render_content(
+        "governance/documents/index.html", {"documents": entries, "steps": presenters.load_steps(entries)}
     )
 
 
-@require_safe
-def document(request: HttpRequest, document: str) -> HttpResponse:
+@public_page()
+def document(document: str) -> Content:
     """Show the version in force, or else the latest public draft. Return 404 if nothing about it is public."""
     overview = _load_overview(get_by_slug(document, visibility.public_documents()))
     (entry,) = presenters.build_pages([overview])
     in_force = overview.in_force
     if in_force and (public := document_selectors.public_edition(in_force, overview=overview)):
-        return _render_edition(request, public, entry)
+        return _render_edition(public, entry)
     context = {
         "entry": entry,
         "layout": load_layout(entry.draft.pin.pk, overview.on, is_in_force=False) if entry.draft else None,
         "consultations": open_consultations.list_for_document(overview.document.pk),
     }
-    return render(request, "governance/documents/unapproved.html", context)
+    return render_content("governance/documents/unapproved.html", context)
 
 
-@require_safe
-def edition(request: HttpRequest, document: str, edition: str) -> HttpResponse:
+@public_page()
+def edition(document: str, edition: str) -> Content | HttpResponse:
     """Show the adopted text. Return 404 until every board has approved it and its effective date has come."""
     found = _edition(document, edition)
     overview = _load_overview(found.document)
     public = document_selectors.public_edition(found, overview=overview)
     if public is None:
         return _redirect_if_once_public(found)
-    return _render_edition(request, public, presenters.build_pages([overview])[0] if public.is_in_force else None)
+    return _render_edition(public, presenters.build_pages([overview])[0] if public.is_in_force else None)
 
 
 def _load_overview(document: Document) -> document_selectors.DocumentOverview:
@@ -65,9 +66,7 @@ def _load_overview(document: Document) -> document_selectors.DocumentOverview:
     return document_selectors.get_document_overview(document)
 
 
-def _render_edition(
-    request: HttpRequest, public: document_selectors.PublicEdition, entry: presenters.DocumentPage | None
-) -> HttpResponse:
+def _render_edition(public: document_selectors.PublicEdition, entry: presenters.DocumentPage | None) -> Content:
     """Pass `entry` for the version in force, whose page also leads to the drafts that would replace it."""
     shown = public.edition
     kind = None if shown.is_withheld else shown.document.kind
@@ -87,11 +86,11 @@ def _render_edition(
         "ratings": evidence_changes.compare_public_ratings(shown) if kind == Document.Kind.SEF else None,
         "judgements": evidence_selectors.get_judgement_summary(shown) if kind == Document.Kind.SEF else None,
     }
-    return render(request, "governance/documents/edition.html", context)
+    return render_content("governance/documents/edition.html", context)
 
 
-@require_safe
-def approved_text(request: HttpRequest, document: str, edition: str) -> HttpResponse:
+@public_page()
+def approved_text(document: str, edition: str) -> Content | HttpResponse:
     """Show a corrected edition's text as it was approved."""
     found = _edition(document, edition)
     current = approval_status.public_pin(found)
@@ -100,7 +99,7 @@ def approved_text(request: HttpRequest, document: str, edition: str) -> HttpResp
     approved = corrections.get_approved_version(current)
     if approved == current or current.is_withheld:
         return redirect(found)
-    return render(request, "governance/documents/approved.html", {"edition": found, "pin": approved})
+    return render_content("governance/documents/approved.html", {"edition": found, "pin": approved})
 
 
 @require_safe

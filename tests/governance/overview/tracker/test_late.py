@@ -10,7 +10,8 @@ from django.utils import timezone
 from openpyxl import load_workbook
 
 from governance.coproduction import actions as coproduction
-from governance.coproduction.public import get_responses
+from governance.coproduction.public import build_responses
+from governance.coproduction.selectors import get_themes
 from governance.core.ledger import chain
 from governance.core.redaction.actions import withhold
 from governance.decisions.selectors import CONFIRM_WITHIN
@@ -145,7 +146,7 @@ def test_a_missed_promise_is_late_by_its_own_date_or_its_actions(cast):
     day = plan.action.due_on + timedelta(days=2)
     assert list_days(day) == [(day - in_days(1)).days, 2]
     with making.clock(timezone.localtime() + (day - in_days(0))):
-        assert [response.missed_on for response in get_responses(edition)][1] == plan.action.due_on
+        assert [response.missed_on for response in build_responses(get_themes(edition))][1] == plan.action.due_on
         progress.add_update(action=plan.action, status="complete", text="Done.", by=cast.lead)
         assert len(list_days(day)) == 1
 
