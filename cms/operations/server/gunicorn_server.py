@@ -88,7 +88,7 @@ class _Logger(Logger):
 
     def setup(self, cfg: Any) -> None:
         self.cfg = cfg
-        self.loglevel = logging.INFO
+        self.loglevel = logging.WARNING  # it logs an ordinary start and stop as "gunicorn.error"
         self.error_log.setLevel(self.loglevel)
         self.error_log.propagate = True
         self.error_log.addFilter(_remove_request_details)
