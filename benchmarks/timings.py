@@ -1,12 +1,13 @@
-"""Time every page, download, scheduled job, import and export, on the demo and on a site with ten times the data.
+"""Time every page, download and job, and the commonest forms, on the demo and on a site with ten times the data.
 
     python -m benchmarks.timings [--keep FOLDER] [--runs N] [PATTERN ...]
 
 Pages are found by following the demo's links as a visitor and as each role. Each view's largest page is timed straight
 after an edit to every table, and then again. The page cache is off, and templates are already compiled. Each figure is
-the least processor time of the runs. A job runs once, and imports ten times as much on the large site.
+the least processor time of the runs. A form is opened and filled in, and its POST is timed in the same way. A job runs
+once, and imports ten times as much, or reads ten times the calendars, on the large site.
 
-Exits with status 1 if a page or job fails.
+Exits with status 1 if a page or job fails, or a form does not save.
 """
 
 import pickle
@@ -37,11 +38,13 @@ UNIT_RUNS = 5
 PAGES_PER_UNIT = 25
 # A page's queries are said to grow if the large site multiplies them by more than this.
 QUERY_GROWTH = 1.5
+# The most stock pages that a public page should take when nothing has changed.
+PUBLIC_LIMIT = 5
 
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """The costs of a page or job. `again` is the time of a page's next request on the demo."""
+    """The costs of a page, form or job. `again` is the time of the next request on the demo."""
 
     name: str
     demo: Cost
@@ -51,6 +54,10 @@ class Row:
     @property
     def error(self) -> str:
         return self.demo.error or self.large.error
+
+    @property
+    def has_growing_queries(self) -> bool:
+        return self.large.queries > self.demo.queries * QUERY_GROWTH
 
 
 class Units:
@@ -123,6 +130,16 @@ def measure_pages(demo: Site, large: Site, units: Units, pages: list[Page], runs
     return rows
 
 
+def measure_form(demo: Site, large: Site, name: str, runs: int) -> Row:
+    def submit(site: Site, is_after_edit: bool) -> Cost:
+        # The first submission loads the form's code. One that fails has the least cost.
+        return min(site(f"{SURVEY}.forms:measure_form", name, is_after_edit) for _ in range(runs + 1))
+
+    on_demo = submit(demo, is_after_edit=True)
+    again = submit(demo, is_after_edit=False)
+    return Row(name, again if again.error else on_demo, submit(large, is_after_edit=True), again.milliseconds)
+
+
 def measure_jobs(demo: Site, large: Site, names: list[str]) -> list[Row]:
     measure = f"{SURVEY}.jobs:measure_job"
     return [
@@ -149,7 +166,8 @@ def print_table(title: str, rows: list[Row], unit: float, unit_again: float) -> 
         print(f"{on_demo}  {on_large}  {row.name}")
 
 
-def print_report(pages: dict[Page, Row], jobs: list[Row], units: Units) -> None:
+def print_report(pages: dict[Page, Row], forms: dict[Row, bool], jobs: list[Row], units: Units) -> None:
+    """`forms` says whether each form is for staff."""
     stock, explorer, explorer_again = units.get_medians()
     print(f"A stock Wagtail page takes {stock:.1f} ms.")
     print(f"The page explorer takes {explorer:.1f} ms after an edit, and {explorer_again:.1f} ms again.")
@@ -159,9 +177,37 @@ def print_report(pages: dict[Page, Row], jobs: list[Row], units: Units) -> None:
         staff = [row for page, row in rows.items() if page.is_for_staff]
         print_table(f"Public {kind}, against the stock page", public, stock, stock)
         print_table(f"Staff {kind}, against the page explorer", staff, explorer, explorer_again)
+    public_forms = [row for row, is_for_staff in forms.items() if not is_for_staff]
+    staff_forms = [row for row, is_for_staff in forms.items() if is_for_staff]
+    print_table("Public forms, against the stock page", public_forms, stock, stock)
+    print_table("Staff forms, against the page explorer", staff_forms, explorer, explorer_again)
     print_table("Jobs and commands, against the page explorer", jobs, explorer, explorer_again)
-    growing = [page.view for page, row in pages.items() if row.large.queries > row.demo.queries * QUERY_GROWTH]
-    print_names("Pages whose queries grow", growing)
+    growing = [page.view for page, row in pages.items() if row.has_growing_queries]
+    growing += [row.name for row in forms if row.has_growing_queries]
+    print_names("Pages and forms whose queries grow", growing)
+    shown = {page: row for page, row in pages.items() if not page.is_download and not row.error}
+    print_public_summary([row for page, row in shown.items() if not page.is_for_staff], stock)
+    print_staff_summary([row for page, row in shown.items() if page.is_for_staff], explorer, explorer_again)
+
+
+def print_public_summary(rows: list[Row], stock: float) -> None:
+    if not rows:
+        return
+    ratios = [row.again / stock for row in rows]
+    worst = max(rows, key=lambda row: row.again)
+    over_limit = sum(ratio > PUBLIC_LIMIT for ratio in ratios)
+    print(f"\n{len(rows)} public pages when nothing has changed, in stock pages")
+    print(f"Median {median(ratios):.1f}. Over {PUBLIC_LIMIT}: {over_limit}. Worst {max(ratios):.1f}: {worst.name}")
+
+
+def print_staff_summary(rows: list[Row], explorer: float, explorer_again: float) -> None:
+    if not rows:
+        return
+    on_demo = median(row.demo.milliseconds for row in rows) / explorer
+    on_large = median(row.large.milliseconds for row in rows) / explorer
+    again = median(row.again for row in rows) / explorer_again
+    print(f"\n{len(rows)} staff pages, in page explorers")
+    print(f"Median {on_demo:.1f} after an edit, {again:.1f} again, and {on_large:.1f} on the large site after an edit.")
 
 
 def print_names(title: str, names: list[str]) -> None:
@@ -182,18 +228,22 @@ def run(folder: Path, pattern: str, runs: int) -> list[str]:
             print(f"{name} has {', '.join(f'{count:,} {kind}' for kind, count in counts.items())}.")
         pages = [page for page in pages if re.search(pattern, str(page))]
         job_names = [name for name in demo(f"{SURVEY}.jobs:list_jobs") if re.search(pattern, name)]
-        if not pages and not job_names:
-            return [f"No page or job matches {pattern}"]
+        forms = {
+            name: is_staff for name, is_staff in demo(f"{SURVEY}.forms:list_forms").items() if re.search(pattern, name)
+        }
+        if not pages and not forms and not job_names:
+            return [f"No page, form or job matches {pattern}"]
         units = Units(time_stock_page, demo)
         for _ in range(UNIT_RUNS):
             units.measure(runs)
         page_rows = measure_pages(demo, large, units, pages, runs)
+        form_rows = {measure_form(demo, large, name, runs): is_staff for name, is_staff in forms.items()}
         job_rows = measure_jobs(demo, large, job_names)
-        print_report(page_rows, job_rows, units)
+        print_report(page_rows, form_rows, job_rows, units)
         if not pattern:
             print_names("Views not reached, because they need a POST, a private link or other data", unreached)
             print_names("Commands not run", demo(f"{SURVEY}.jobs:list_other_commands"))
-    return errors + [f"{row.name}: {row.error}" for row in (*page_rows.values(), *job_rows) if row.error]
+    return errors + [f"{row.name}: {row.error}" for row in (*page_rows.values(), *form_rows, *job_rows) if row.error]
 
 
 def main() -> None:
@@ -204,7 +254,7 @@ def main() -> None:
     parser.add_argument(
         "--keep", type=Path, metavar="FOLDER", help="build the sites here, or reuse them. Delete it after a migration"
     )
-    parser.add_argument("--runs", type=positive_integer, default=1, help="how often to time each page")
+    parser.add_argument("--runs", type=positive_integer, default=1, help="how often to time each page and form")
     options = parser.parse_args()
     with ExitStack() as stack:
         folder = options.keep or Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="signpost-timings-")))

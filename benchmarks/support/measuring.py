@@ -9,6 +9,7 @@ from http import HTTPStatus
 from typing import Any, NoReturn
 
 from django.conf import settings
+from django.core.cache import caches
 from django.core.wsgi import get_wsgi_application
 from django.db import connection, transaction
 from django.test import Client
@@ -44,6 +45,8 @@ def get_explorer() -> Page:
 
 def measure_after_edit(page: Page) -> Cost:
     change_every_table()
+    if page.is_download:
+        caches["default"].clear()  # a PDF or Word file is stored under its text, which has not changed
     return measure_page(page)
 
 
@@ -56,6 +59,10 @@ def measure_page(page: Page) -> Cost:
 
 def open_page(role: str, url: str) -> Response:
     return send_request(_get_application(), url, _get_cookie(role))
+
+
+def post_form(role: str, url: str, values: dict[str, Any]) -> Response:
+    return send_request(_get_application(), url, _get_cookie(role), values)
 
 
 @transaction.atomic
@@ -98,4 +105,5 @@ def _get_cookie(role: str) -> str:
         session.save()
     else:
         client.force_login(User.objects.get(email=email))
-    return f"{settings.SESSION_COOKIE_NAME}={client.cookies[settings.SESSION_COOKIE_NAME].value}"
+    session_key = client.cookies[settings.SESSION_COOKIE_NAME].value
+    return f"{settings.SESSION_COOKIE_NAME}={session_key}; {settings.CSRF_COOKIE_NAME}={secrets.token_hex(16)}"

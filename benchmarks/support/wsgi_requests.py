@@ -3,12 +3,13 @@
 Run as a script, it measures the stock Wagtail site's home page once for each line on standard input.
 """
 
+import gzip
 import io
 import sys
 import time
 from dataclasses import dataclass
 from typing import Any
-from urllib.parse import unquote
+from urllib.parse import unquote, urlencode
 
 HOST = "127.0.0.1:8000"
 
@@ -20,9 +21,14 @@ class Response:
     content: bytes
     milliseconds: float
 
+    @property
+    def body(self) -> bytes:
+        is_compressed = self.headers.get("Content-Encoding") == "gzip"
+        return gzip.decompress(self.content) if is_compressed else self.content
 
-def send_request(application: Any, url: str, cookie: str = "") -> Response:
-    """Send a GET from a client that accepts gzip."""
+
+def send_request(application: Any, url: str, cookie: str = "", form: dict[str, Any] | None = None) -> Response:
+    """Send a GET, or a POST of `form`, from a client that accepts gzip."""
     path, _, query = url.partition("?")
     environ = {
         "REQUEST_METHOD": "GET",
@@ -37,6 +43,15 @@ def send_request(application: Any, url: str, cookie: str = "") -> Response:
         "wsgi.input": io.BytesIO(),
         "wsgi.url_scheme": "http",
     }
+    if form is not None:
+        data = urlencode(form, doseq=True).encode()
+        environ |= {
+            "REQUEST_METHOD": "POST",
+            "CONTENT_TYPE": "application/x-www-form-urlencoded",
+            "CONTENT_LENGTH": str(len(data)),
+            "HTTP_ORIGIN": f"http://{HOST}",
+            "wsgi.input": io.BytesIO(data),
+        }
     heads = []
     started = time.process_time()
     body = application(environ, lambda status, headers: heads.append((status, headers)))

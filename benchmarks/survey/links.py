@@ -1,6 +1,5 @@
 """Find the site's pages and downloads by following links as a visitor and as each role."""
 
-import gzip
 import json
 import re
 from collections import Counter, deque
@@ -15,7 +14,7 @@ from wagtail.models import Page as WagtailPage
 
 from benchmarks.support.costs import Page
 from benchmarks.support.measuring import PROVIDER, VISITOR, VISITOR_WITH_LIST, open_page
-from benchmarks.support.wsgi_requests import HOST, Response
+from benchmarks.support.wsgi_requests import HOST
 from cms.launch.demo.accounts import ACCOUNTS
 
 ROLES = (VISITOR, PROVIDER, *(account.email.partition("@")[0] for account in ACCOUNTS))
@@ -80,7 +79,7 @@ class Crawl:
             return _keep_on_site(url, [response.headers["Location"]])
         if response.status != HTTPStatus.OK:
             return []
-        content = _decompress(response)
+        content = response.body
         is_download = not response.headers.get("Content-Type", "").startswith("text/html")
         key = (view, role if view in PERSONAL_VIEWS else "")
         if key not in self.largest or len(content) > self.largest[key][0]:
@@ -168,11 +167,6 @@ def list_routes(resolver: URLResolver, prefix: str = "", namespace: str = "") ->
             yield from list_routes(entry, route, f"{namespace}{entry.namespace}:" if entry.namespace else namespace)
         else:
             yield route, namespace + (entry.name or route)
-
-
-def _decompress(response: Response) -> bytes:
-    is_compressed = response.headers.get("Content-Encoding") == "gzip"
-    return gzip.decompress(response.content) if is_compressed else response.content
 
 
 def _read_links(content: bytes) -> list[str]:
