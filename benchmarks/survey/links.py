@@ -9,13 +9,19 @@ from http import HTTPStatus
 from urllib.parse import parse_qsl, urldefrag, urljoin, urlsplit
 
 import lxml.html
-from django.urls import Resolver404, URLResolver, get_resolver, resolve
+from django.apps import apps
+from django.urls import Resolver404, URLResolver, get_resolver, resolve, reverse
 from wagtail.models import Page as WagtailPage
 
 from benchmarks.support.costs import Page
 from benchmarks.support.measuring import PROVIDER, VISITOR, VISITOR_WITH_LIST, open_page
 from benchmarks.support.wsgi_requests import HOST
 from cms.launch.demo.accounts import ACCOUNTS
+from governance.core.ledger import checkpoints
+from governance.models import Edition
+from governance.states import EditionState
+from localoffer.models import Comment, GuideOwnership, ReviewLink, Service
+from localoffer.reviews.tokens import get_path, make_token
 
 ROLES = (VISITOR, PROVIDER, *(account.email.partition("@")[0] for account in ACCOUNTS))
 # A record's buttons depend on its state, so the roles with most buttons open several records with each view.
@@ -27,8 +33,9 @@ SEARCHES = (
     "/local-offer/search/?q=swimming+on+saturday",
     "/admin/find/?q=short+breaks",
 )
+SUBJECT_ACCESS_SEARCH = "/admin/governance/subject-access/?name=Hartnell"
 # These parameters choose what a view does. Others only filter or sort it.
-MODE_PARAMETERS = ("export", "format", "literal", "tab", "view")
+MODE_PARAMETERS = ("as", "export", "format", "literal", "tab", "view")
 # Some staff routes take the name of a screen or a format.
 SCREEN_NAME = re.compile(r"[a-z_-]+")
 # The ends of the names of Wagtail's twin of each list, which draws only the table, and of its deliberate error.
@@ -100,8 +107,10 @@ def find_pages() -> tuple[list[Page], list[str], list[str]]:
     """Return a page for each view, the routes that were not reached, and the server errors."""
     crawl = Crawl()
     routes = {route: name for route, name in list_routes(get_resolver()) if not name.endswith(SKIPPED_VIEWS)}
+    start = ["/", "/admin/", PROVIDER_HOME, *SEARCHES, *_list_strategy_urls(), *list_unlinked_urls()]
     for role in ROLES:
-        crawl.follow_links(role, ["/", "/admin/", PROVIDER_HOME, *SEARCHES])
+        crawl.follow_links(role, start)
+    crawl.follow_links("dpo", [SUBJECT_ACCESS_SEARCH])
     # Nothing links to some views, such as the API.
     for role in ROLES:
         unreached = [route for route in routes if route not in crawl.reached_routes]
@@ -111,6 +120,35 @@ def find_pages() -> tuple[list[Page], list[str], list[str]]:
         if page.view in ("localoffer:service", "localoffer:my-list"):
             pages.append(Page(page.view, VISITOR_WITH_LIST, page.url))
     return pages, [name for route, name in routes.items() if route not in crawl.reached_routes], crawl.errors
+
+
+def list_unlinked_urls() -> list[str]:
+    """Return the pages that people reach only from a message or a printed paper."""
+    size, root = checkpoints.get_current_root()
+    saved = Service.objects.published().order_by("slug")[:3]
+    urls = [
+        reverse("governance:checkpoint", args=[size, root.hex()]),
+        reverse("localoffer:my-list", query={"ids": ",".join(str(listing.pk) for listing in saved)}),
+        Comment.objects.earliest("pk").get_own_url(),
+    ]
+    for link in ReviewLink.objects.filter(used_at=None):
+        urls.append(get_path(link))
+        for ownership in GuideOwnership.objects.filter(owner=link.request.owner_id):
+            urls.append(reverse("localoffer:check-guide", args=[make_token(link), ownership.guide_id]))
+    for model in apps.get_models():
+        if hasattr(model, "get_private_url"):
+            urls += [row.get_private_url() for row in model.objects.order_by("pk")]
+    return urls
+
+
+def _list_strategy_urls() -> list[str]:
+    """Return the strategy in force, so that it is the document whose page and PDF are timed."""
+    strategy = Edition.objects.get(document__slug="strategy", state=EditionState.IN_FORCE)
+    return [
+        strategy.document.get_absolute_url(),
+        reverse("governance:edition-download", args=["strategy", strategy.slug, "pdf"]),
+        reverse("governance:edition-approval", args=["strategy", strategy.slug]),
+    ]
 
 
 def name_view(url: str) -> str:
@@ -134,7 +172,7 @@ def name_view(url: str) -> str:
         parts.append(extension[0])
     parameters = dict(parse_qsl(address.query))
     parts += [f"{name}={parameters[name]}" for name in MODE_PARAMETERS if name in parameters]
-    if "q" in parameters:
+    if "q" in parameters or "name" in parameters:
         parts.append("searched")
     return " ".join(parts)
 

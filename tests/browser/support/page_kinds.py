@@ -6,7 +6,6 @@ from http import HTTPStatus
 from urllib.parse import urlsplit
 
 from bs4 import BeautifulSoup
-from django.apps import apps
 from django.conf import settings
 from django.contrib.admindocs.views import simplify_regex
 from django.contrib.auth import get_user_model
@@ -14,14 +13,12 @@ from django.test import Client
 from django.urls import get_resolver, resolve, reverse
 from wagtail.models import Page
 
-from benchmarks.survey.links import list_routes
+from benchmarks.survey.links import list_routes, list_unlinked_urls
 from cms.launch.demo.accounts import ACCOUNTS
 from cms.launch.demo.localoffer import providers as demo_providers
 from cms.models import StandardPage
-from governance.core.ledger import checkpoints
-from localoffer.models import Comment, GuideOwnership, Provider, ReviewLink, Service
+from localoffer.models import Provider
 from localoffer.providers import auth as provider_auth
-from localoffer.reviews.tokens import get_path, make_token
 from tests.browser.support.urls import PUBLIC
 from tests.cms.admin.support import read_links
 from tests.crawler import crawl
@@ -54,7 +51,7 @@ def find_public_pages() -> list[Example]:
     page_types = {page.url: page.url if type(page) is StandardPage else type(page).__name__ for page in pages}
     fixed_urls = [path for path in list_public_routes() if "<" not in path and "(" not in path]
     # The crawl starts from the end, so it prefers a search with results to an empty form.
-    start = [*page_types, *fixed_urls, *_list_unlinked_urls(), *PUBLIC]
+    start = [*page_types, *fixed_urls, *list_unlinked_urls(), *PUBLIC]
 
     provider = _crawl(_sign_in_as_provider(), start, page_types, within=reverse("localoffer:providers"))
     officer = _crawl(_sign_in(ACCOUNTS[0].email), start, page_types, within="/account/")
@@ -98,25 +95,6 @@ def _get_kind(url: str, page_types: dict[str, str]) -> str:
 
 def _may_be_public_page(path: str) -> bool:
     return path.endswith("/") and not path.startswith(NOT_PUBLIC_PAGES)
-
-
-def _list_unlinked_urls() -> list[str]:
-    """Return the pages that people reach only from a message or a printed paper."""
-    size, root = checkpoints.get_current_root()
-    saved = Service.objects.published().order_by("slug")[:3]
-    urls = [
-        reverse("governance:checkpoint", args=[size, root.hex()]),
-        reverse("localoffer:my-list", query={"ids": ",".join(str(listing.pk) for listing in saved)}),
-        Comment.objects.earliest("pk").get_own_url(),
-    ]
-    for link in ReviewLink.objects.filter(used_at=None):
-        urls.append(get_path(link))
-        for ownership in GuideOwnership.objects.filter(owner=link.request.owner_id):
-            urls.append(reverse("localoffer:check-guide", args=[make_token(link), ownership.guide_id]))
-    for model in apps.get_models():
-        if hasattr(model, "get_private_url"):
-            urls += [row.get_private_url() for row in model.objects.order_by("pk")]
-    return urls
 
 
 def find_admin_screens() -> list[Example]:
