@@ -387,8 +387,8 @@ WAGTAILSEARCH_BACKENDS = {"default": {"BACKEND": "wagtail.search.backends.databa
 LIVE_BLOCKS = {
     "shared_contact": "localoffer.shared_contacts.blocks.SharedContactBlock",
     "listings_by_topic": "localoffer.listings.blocks.ListingsByTopicBlock",
-    "indicator_chart": "governance.indicators.blocks.IndicatorChartBlock",
-    "plan_priority": "governance.plan.blocks.PlanPriorityBlock",
+    "indicator_chart": "governance.plan.public.blocks.IndicatorChartBlock",
+    "plan_priority": "governance.plan.public.blocks.PlanPriorityBlock",
 }
 SIMPLE_HISTORY_REVERT_DISABLED = True
 

@@ -18,6 +18,10 @@ from localoffer.whats_on.printout import build_printout
 from localoffer.whats_on.selectors import find_shown_slots
 from search.lib.request_cache import request_cache_scope
 from signpost import settable_clock
+from signpost.caching.lookups import cache_until_changed
+
+# Filtered slots hold a family's ages and distances, so they are never cached.
+_present_common = cache_until_changed(present_with_contacts)
 
 
 @require_safe
@@ -71,7 +75,8 @@ def whats_on_calendar(request: HttpRequest) -> HttpResponse:
         narrowed=parsed.narrowed,
         with_cancelled=True,
     )
-    sessions = present_with_contacts(slots[:MAX_EVENTS], calendar)
+    present = _present_common if parsed.is_common else present_with_contacts
+    sessions = present(tuple(slots[:MAX_EVENTS]), calendar)
     name = f"What's on: {parsed.span.name}" if parsed.span.name else "What's on"
     notice = describe_missing_terms(calendar.find_unknown_day(first, last))
     return _render_calendar(name, sessions, notice)

@@ -7,8 +7,7 @@ from wagtail.models import Site
 
 from cms.models import SiteSettings
 from governance.indicators.actions import save_indicator
-from governance.indicators.blocks import IndicatorChartBlock
-from governance.plan.blocks import PlanPriorityBlock
+from governance.plan.public.blocks import IndicatorChartBlock, PlanPriorityBlock
 from tests.governance.indicators.tables import BY, COVENTRY, load, row
 from tests.governance.support import approval_rounds, plans
 

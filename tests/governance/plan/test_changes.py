@@ -20,7 +20,7 @@ from governance.models import Indicator, Post
 from governance.models.submissions import Access
 from governance.plan import measures, selectors
 from governance.plan.actions import amendments, content, progress, years
-from governance.plan.blocks import PlanPriorityBlock
+from governance.plan.public.blocks import PlanPriorityBlock
 from governance.reports import sections
 from governance.rules.types import Privacy
 from signpost.dates import format_date

@@ -11,7 +11,7 @@ from governance.action_statuses import STATUSES
 from governance.indicators.actions import save_indicator
 from governance.models import Decision, Indicator, PlanYear, ReportingRound
 from governance.plan.actions import amendments, content, progress, years
-from governance.plan.blocks import PlanPriorityBlock
+from governance.plan.public.blocks import PlanPriorityBlock
 from governance.plan.public.presenters import Overview, Timeline
 from governance.plan.rounds.actions import rounds
 from governance.plan.trajectory import Trajectory, Verdict

@@ -13,7 +13,7 @@ from governance.models import BoardReport
 from governance.models.hiding.reader import as_the_public
 from governance.plan import measures, target_checks
 from governance.plan.actions import content, progress, years
-from governance.plan.blocks import PlanPriorityBlock
+from governance.plan.public.blocks import PlanPriorityBlock
 from governance.reports import highlight, inspection_pack, pack_pages
 from governance.reports import selectors as report_selectors
 from signpost.exports.outline import as_text
