@@ -1,5 +1,7 @@
 """The sitemap and robots.txt. They list only public pages; `governance.middleware` hides restricted data."""
 
+from datetime import datetime
+
 from django.contrib.sitemaps import Sitemap
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
@@ -10,14 +12,15 @@ from wagtail.contrib.sitemaps.sitemap_generator import Sitemap as WagtailSitemap
 from wagtail.models import Page
 
 from cms.translations.selectors import public_translations
-from governance.models import Decision
+from governance.documents import approval_status
+from governance.models import Decision, Edition
 from governance.overview.public import has_content
 from localoffer.listings.selectors import has_waiting_times
 from localoffer.listings.sessions import has_sessions
 from localoffer.models import Service
 from localoffer.places_to_go.selectors import has_places
 from localoffer.schools.selectors import has_schools
-from signpost.caching.page_tree import private_pages_q
+from signpost.caching.page_tree import filter_public, private_pages_q
 
 URLS_PER_PAGE = 500
 
@@ -33,6 +36,24 @@ class PageSitemap(WagtailSitemap):
 class TranslationSitemap(WagtailSitemap):
     def items(self) -> QuerySet[Page]:
         return public_translations()
+
+
+class EditionSitemap(Sitemap):
+    """The editions whose approved text is public, each with the time of its snapshot."""
+
+    def items(self) -> list[tuple[Edition, datetime]]:
+        pages = filter_public(Page.objects.all())
+        editions = list(Edition.objects.filter(page__in=pages).select_related("document").order_by("pk"))
+        access = approval_status.get_public_access_by_edition(editions)
+        return [(edition, pin.pinned_at) for edition in editions if (pin := access[edition.pk].pin)]
+
+    def location(self, item: tuple[Edition, datetime]) -> str:
+        edition, _ = item
+        return edition.get_absolute_url()
+
+    def lastmod(self, item: tuple[Edition, datetime]) -> datetime:
+        _, pinned_at = item
+        return pinned_at
 
 
 class DecisionSitemap(Sitemap):
@@ -92,6 +113,7 @@ class FinderSitemap(Sitemap):
 SITEMAPS = {
     "pages": PageSitemap,
     "translations": TranslationSitemap,
+    "editions": EditionSitemap,
     "registers": IndexSitemap,
     "decisions": DecisionSitemap,
     "finders": FinderSitemap,

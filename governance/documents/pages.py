@@ -357,9 +357,8 @@ class GovernedPage(Page):
         return redirect(edition)
 
     def get_sitemap_urls(self, request: HttpRequest | None = None) -> list[dict[str, Any]]:
-        edition = Edition.objects.filter(page_id=self.pk).first()
-        pin = approval_status.public_pin(edition) if edition else None
-        return [{"location": self.get_full_url(request), "lastmod": pin.pinned_at}] if pin else []
+        """Return none. The sitemap lists the public editions themselves."""
+        return []
 
 
 def _pinned_field_errors(page_class: type[GovernedPage]) -> list[checks.CheckMessage]:

@@ -1,10 +1,16 @@
 """The sitemap lists only public pages."""
 
+import re
+
 import pytest
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
 
 from governance.meetings.actions import private_session
 from governance.models import Access
 from tests.factories import governance as making
+from tests.governance.support import approval_rounds
+from tests.governance.support.many_documents import Documents
 
 pytestmark = pytest.mark.django_db
 
@@ -26,6 +32,21 @@ def test_the_sitemap_names_public_decisions_and_none_that_is_private(client):
     assert "/bodies/</loc>" in text
     assert "/meetings/</loc>" in text
     assert "strategy-2026" not in text
+
+
+def test_the_sitemap_makes_no_more_queries_for_more_approved_documents(client):
+    documents = Documents(approval_rounds.boards())
+
+    def count_queries(approved):
+        documents.grow_to(approved * 5)
+        client.get("/sitemap.xml")
+        connection.version_tracker.renew_uncommitted()
+        with CaptureQueriesContext(connection) as queries:
+            text = client.get("/sitemap.xml").text
+        assert len(re.findall(r"/strategies/[^<]+</loc>", text)) == approved
+        return len(queries)
+
+    assert count_queries(approved=2) == count_queries(approved=4)
 
 
 def test_the_sitemap_leaves_out_finders_with_nothing_to_show(client):

@@ -371,13 +371,12 @@ def test_a_governed_page_cannot_be_translated(governed):
 
 
 @pytest.mark.slow
-def test_sitemap_and_page_url_point_to_edition(governed):
+def test_sitemap_and_page_url_point_to_edition(governed, client):
     page = governed.page
-    entries = page.get_sitemap_urls()
+    sitemap = client.get("/sitemap.xml").text
 
     assert page.url == governed.edition.get_absolute_url()
-    assert [entry["location"].endswith(page.url) for entry in entries] == [True] * len(entries)
-    assert bool(entries) == (governed.edition.state == EditionState.IN_FORCE)
+    assert sitemap.count(f"{page.url}</loc>") == (governed.edition.state == EditionState.IN_FORCE)
 
 
 @pytest.mark.slow

@@ -1,6 +1,6 @@
 """Saving something keeps the day that was shown."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from django.test import Client
@@ -234,5 +234,16 @@ def test_a_place_links_to_the_activities_at_its_venue_unless_that_is_confidentia
     assert [text(link) for link in page(client, href).select("#hosted a")] == ["Rhyme Rascals"]
 
     Location.objects.filter(name="Quillon library").update(mask_exact_address=True)
+
+    assert not page(client, href).select("#hosted")
+
+
+def test_a_place_stops_linking_to_an_event_the_day_after_it_ends(client, settings):
+    href = find_card(page(client, PLACES), "Quillon Library").a["href"]
+    Service.objects.filter(name="Rhyme Rascals").update(kind="event")
+    Schedule.objects.of_services(Service.objects.filter(name="Rhyme Rascals")).update(valid_to=settings.TODAY)
+    assert [text(link) for link in page(client, href).select("#hosted a")] == ["Rhyme Rascals"]
+
+    settings.TODAY += timedelta(days=1)
 
     assert not page(client, href).select("#hosted")
