@@ -13,6 +13,9 @@ from signpost.exports.formats import FORMATS
 from signpost.exports.letterhead import InvalidTemplateError, get_letterhead
 from signpost.exports.outline import Outline
 
+# A strategy's PDF takes two seconds to make.
+CACHE_SECONDS = 3600
+
 
 def file_response(request: HttpRequest, outline: Outline, extension: str, *, cached: bool = False) -> HttpResponse:
     """Raises Http404 if this server cannot produce the format.
@@ -25,7 +28,7 @@ def file_response(request: HttpRequest, outline: Outline, extension: str, *, cac
     render = partial(FORMATS[extension].render, outline, letterhead)
     key = f"download.{extension}.{sha256(repr((outline, letterhead)).encode()).hexdigest()}"
     try:
-        data = cast(bytes, cache.get_or_set(key, render)) if cached else render()
+        data = cast(bytes, cache.get_or_set(key, render, CACHE_SECONDS)) if cached else render()
     except InvalidTemplateError as error:
         return HttpResponse(str(error), content_type="text/plain; charset=utf-8", status=HTTPStatus.SERVICE_UNAVAILABLE)
     return attachment_response(f"{outline.file_name or 'document'}.{extension}", data, FORMATS[extension].media_type)

@@ -11,7 +11,7 @@ from django.utils import timezone
 from governance.core.ledger import corrections
 from governance.documents import approval_status, text_diff
 from governance.evidence.selectors import get_priority_evidence
-from governance.models import Decision, Indicator, PlanYear
+from governance.models import Decision, Indicator, Measure, PlanYear
 from governance.plan import listings, measures, selectors
 from governance.plan.outturn.presenters import load_results
 from governance.plan.outturn.selectors import find_outturn
@@ -76,10 +76,11 @@ def list_plan_measures(indicator: Indicator) -> list[tuple[PlanYear, measures.Me
     """Return the measures of an indicator in the public plans that are running, starting with the main plan."""
     today = timezone.localdate()
     current_plans = selectors.current_years(today, years=_load_years(today))
+    measuring = set(Measure.objects.filter(indicator=indicator).values_list("priority__year", flat=True))
     return [
         (plan, measure)
         for plan in current_plans
-        if plan.starts_on <= today <= plan.ends_on and not plan.edition.is_withheld
+        if plan.pk in measuring and plan.starts_on <= today <= plan.ends_on and not plan.edition.is_withheld
         for measure in measures.in_order(_load_measures(plan, today))
         if measure.indicator.pk == indicator.pk
     ]

@@ -17,12 +17,13 @@ from governance.models import LedgerPayload, Measure, Post, ReportingRound
 from governance.models.hiding.reader import as_the_public
 from governance.plan import measures
 from governance.plan.actions import content, years
+from governance.plan.public.views import list_plan_measures
 from governance.plan.rounds.actions import rounds
 from governance.privacy.actions import erase
 from tests.errors import raises_code
 from tests.factories.governance import council_officer
 from tests.governance.indicators.tables import BY, load, row
-from tests.governance.support import approval_rounds
+from tests.governance.support import approval_rounds, plans
 
 
 @pytest.fixture(scope="module")
@@ -149,3 +150,17 @@ def test_the_chart_is_public_only_while_the_plan_and_indicator_are(client, cast,
     measure.indicator.is_public = False
     actions.save_indicator(indicator=measure.indicator, by=BY)
     assert client.get(url).status_code == 404
+
+
+def test_an_indicators_page_loads_only_the_plans_that_measure_it(cast, measure, year):
+    def count_after_adopting(plan):
+        approval_rounds.adopt(cast, plan.edition)
+        with CaptureQueriesContext(connection) as queries:
+            assert [listed for listed, _ in list_plan_measures(measure.indicator)] == [year]
+        return sum('FROM "governance_measure"' in query["sql"] for query in queries)
+
+    for_one = count_after_adopting(year)
+    other = plans.start_three_year_plan(cast)
+    content.add_action(priority=other.priorities.get(), title="Open a hub", due_on=other.ends_on, by=cast.lead)
+
+    assert count_after_adopting(other) == for_one
