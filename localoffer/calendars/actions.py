@@ -70,6 +70,7 @@ def remove_feed(*, feed: CalendarFeed, by: AbstractBaseUser | None) -> None:
     locked.delete()
 
 
+@outbox.defer_indexing()
 def refresh_feeds() -> str:
     """Read every approved calendar, and return a summary."""
     sessions = Schedule.objects.of_services(Service.objects.exclude(status=Status.DEFUNCT))
