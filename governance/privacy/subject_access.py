@@ -102,11 +102,19 @@ def search_by_name(
         (in_drafts if is_draft else in_rows)[subject].append(occurrence)
     numbers = by_kind(in_rows)
 
-    matches = []
+    rows: list[Model] = []
     for model in ledger_registry.recorded_models():
-        for row in _rows(model, numbers.get(str(model._meta.model_name), []), references, body):
-            if match := _build_match(row, in_rows.get(subject_of(row), []), references, since, until):
-                matches.append(match)
+        rows += _rows(model, numbers.get(str(model._meta.model_name), []), references, body)
+    last_entered = dict(entries(since=since, until=until).reverse().values_list("subject", "at"))
+    if since or until:
+        rows = [row for row in rows if subject_of(row) in last_entered]
+    related_names = RelatedNames((type(row), serialize_unredacted(row)) for row in rows)
+
+    matches = []
+    for row in rows:
+        subject = subject_of(row)
+        entered = last_entered.get(subject, "")
+        matches.append(_build_match(row, entered, in_rows.get(subject, []), references, related_names))
     matches += _find_consultations(numbers, body, period)
     matches += _find_submitted_updates(numbers.get("submittedupdate", ()), persons, body, period)
     for edition in _rows_for_body(Edition, body).filter(pk__in=by_kind(in_drafts).get("edition", ())):
@@ -142,19 +150,14 @@ def _to_match(row: Model, kind: str, entered: str, says: str, author: str = "") 
 
 
 def _build_match(
-    row: Model, occurrences: Sequence[Occurrence], references: References, since: date | None, until: date | None
-) -> SearchMatch | None:
-    last = entries(subject=subject_of(row), since=since, until=until).first()
-    if last is None and (since or until):
-        return None
+    row: Model, entered: str, occurrences: Sequence[Occurrence], references: References, names: RelatedNames
+) -> SearchMatch:
     kind = str(row._meta.verbose_name)
-    entered = last.at if last else ""
     if isinstance(row, Pin) and occurrences:
         paragraphs = dict.fromkeys(occurrence.paragraph for occurrence in occurrences)
         author = ", ".join(map(str, row.authors.all())) or str(row.pinned_by or "")
         return _to_match(row, kind, entered, f"in “{row}”: {' … '.join(paragraphs)}", author)
 
-    names = RelatedNames([(type(row), serialize_unredacted(row))])
     parts = []
     for field in row._meta.concrete_fields:
         value = getattr(row, field.attname)
