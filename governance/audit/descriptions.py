@@ -7,7 +7,7 @@ from datetime import datetime
 from typing import Any, cast
 
 from django.contrib.auth import get_user_model
-from django.db.models import Model, prefetch_related_objects
+from django.db.models import Model, QuerySet
 
 from governance.audit.event_text import EVENT_TEXT
 from governance.audit.field_changes import FieldChange, Line, RelatedNames, diff_rows
@@ -19,6 +19,7 @@ from governance.models import (
     Appointment,
     Attendance,
     ConsultationComment,
+    Decision,
     LedgerEntry,
     Membership,
     Paper,
@@ -129,14 +130,23 @@ def _rows(listed: list[LedgerEntry]) -> dict[str, Model]:
             pks_by_model[name].add(int(pk))
     subjects: list[type[Model]] = [*ledger_registry.recorded_models(), ConsultationComment, Reviewer, SubmittedUpdate]
     models = {str(model._meta.model_name): model for model in subjects}
-    rows = {
+    return {
         f"{name}:{row.pk}": row
         for name, pks in pks_by_model.items()
         if name in models
-        for row in models[name]._base_manager.filter(pk__in=pks).select_related()
+        for row in _with_relations(models[name]).filter(pk__in=pks)
     }
-    # select_related() leaves out optional relations.
-    prefetch_related_objects([row for row in rows.values() if isinstance(row, Appointment)], "body")
+
+
+def _with_relations(model: type[Model]) -> QuerySet[Any]:
+    """Load all that a sentence names. `select_related()` leaves out optional and reverse relations."""
+    rows = model._base_manager.select_related()
+    if model is Appointment:
+        return rows.prefetch_related("body")
+    if model is Decision:
+        return rows.prefetch_related("current")
+    if hasattr(model, "decision_id"):
+        return rows.prefetch_related("decision__body", "decision__current")
     return rows
 
 

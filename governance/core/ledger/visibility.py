@@ -123,9 +123,14 @@ def _unpublished_attendance() -> QuerySet[Attendance]:
 
 
 def _was_corrected_before_publication(entry: LedgerEntry) -> bool:
-    if entry.action != ATTENDANCE_DRAFTED:
-        return False
-    return LedgerEntry.objects.filter(subject=entry.subject, action=ATTENDANCE_DRAFTED, seq__gt=entry.seq).exists()
+    return entry.action == ATTENDANCE_DRAFTED and entry.seq != _get_last_attendance_drafts().get(entry.subject)
+
+
+@cache_until_changed
+def _get_last_attendance_drafts() -> dict[str, int]:
+    """Map each subject to the last entry that drafted it."""
+    drafts = LedgerEntry.objects.filter(action=ATTENDANCE_DRAFTED)
+    return dict(drafts.order_by().values_list("subject").annotate(Max("seq")))
 
 
 @cache_until_changed
