@@ -1,11 +1,11 @@
 """Authority to act for a body, which comes from a current appointment. Admin groups only grant access to the views."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Hashable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from datetime import date
 from itertools import product
-from typing import Any
+from typing import Any, TypeVar
 
 from django.db.models import Exists, Q, QuerySet
 from django.utils import timezone
@@ -31,21 +31,16 @@ INFORMATION_POSTS = (Post.DATA_PROTECTION_OFFICER, Post.MONITORING_OFFICER)
 # The officers who can check another's work without a post at its board.
 CHECKING_POSTS = (Post.CLERK, Post.LEAD_OFFICER, Post.SCRUTINY_OFFICER, Post.MONITORING_OFFICER)
 
-# Results of `holds()`, keyed by person, post, body and date, while `cache_lookups()` is active.
-_cache: ContextVar[dict[tuple[int, Post, int | None, date], bool] | None] = ContextVar("authority_known", default=None)
-# The same for `list_holders()`.
-_holders: ContextVar[dict[tuple[Post, int, date], list[Person]] | None] = ContextVar("holders_known", default=None)
+# The results of `_look_up()`, while `cache_lookups()` is active.
+_cache: ContextVar[dict[Hashable, Any] | None] = ContextVar("authority_known", default=None)
+
+T = TypeVar("T")
 
 
 def holds(person: Person, *, post: Post, body: Body | None, on: date) -> bool:
     """Return whether `person` holds `post` at `body`, or council-wide, on the date."""
-    cache = _cache.get()
-    key = (person.pk, post, body.pk if body else None, on)
-    if cache is None:
-        return _holds(person, post=post, body=body, on=on)
-    if key not in cache:
-        cache[key] = _holds(person, post=post, body=body, on=on)
-    return cache[key]
+    key = ("holds", person.pk, post, body.pk if body else None, on)
+    return _look_up(key, lambda: _appointments(post=post, body=body, on=on).filter(person=person.pk).exists())
 
 
 def get_access_error(person: Person) -> str:
@@ -69,18 +64,22 @@ def get_access_error(person: Person) -> str:
 
 @contextmanager
 def cache_lookups() -> Iterator[None]:
-    """Cache the results of `holds()` and `list_holders()`. Use this only in read-only views that ask many times."""
+    """Cache who holds each post. Use this only in read-only views that ask many times."""
     token = _cache.set({})
-    holders_token = _holders.set({})
     try:
         yield
     finally:
         _cache.reset(token)
-        _holders.reset(holders_token)
 
 
-def _holds(person: Person, *, post: Post, body: Body | None, on: date) -> bool:
-    return _appointments(post=post, body=body, on=on).filter(person=person.pk).exists()
+def _look_up(key: Hashable, load: Callable[[], T]) -> T:
+    cache = _cache.get()
+    if cache is None:
+        return load()
+    if key not in cache:
+        cache[key] = load()
+    result: T = cache[key]
+    return result
 
 
 def holders_until(*, post: Post, body: Body, until: date) -> QuerySet[Person]:
@@ -96,13 +95,8 @@ def holders(*, post: Post, body: Body, on: date) -> QuerySet[Person]:
 
 def list_holders(*, post: Post, body: Body, on: date) -> list[Person]:
     """Return `holders()` with their accounts. Within `cache_lookups()`, each post is loaded once."""
-    cache = _holders.get()
-    if cache is None:
-        cache = {}
-    key = (post, body.pk, on)
-    if key not in cache:
-        cache[key] = list(holders(post=post, body=body, on=on).select_related("user"))
-    return cache[key]
+    key = ("holders", post, body.pk, on)
+    return _look_up(key, lambda: list(holders(post=post, body=body, on=on).select_related("user")))
 
 
 def holds_information_post(user: Any) -> bool:
@@ -163,9 +157,13 @@ def list_partnership_posts() -> QuerySet[Appointment]:
 
 def validate_partnership_officer(by: Actor) -> list[str]:
     """Check that `by` may maintain partnership-wide data. Commands always may."""
-    if not isinstance(by, Person) or list_partnership_posts().filter(person=by).exists():
+    if not isinstance(by, Person) or _is_partnership_officer(by):
         return []
     return [ErrorDetail("Only a lead officer, clerk or scrutiny officer can do this.", code="not_partnership_officer")]
+
+
+def _is_partnership_officer(person: Person) -> bool:
+    return _look_up(("partnership officer", person.pk), lambda: list_partnership_posts().filter(person=person).exists())
 
 
 def validate_scrutiny_officer(by: Person, *, body: Body) -> list[str]:

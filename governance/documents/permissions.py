@@ -10,6 +10,7 @@ from wagtail.permission_policies.pages import PagePermissionPolicy
 from governance.core.redaction import permissions as redaction_permissions
 from governance.documents import approval_status
 from governance.models import Edition
+from signpost.caching.lookups import cache_until_changed
 from signpost.pages.permissions import BasePagePermissions
 
 
@@ -85,4 +86,10 @@ class GovernedIndexPermissions(BasePagePermissions):
 
 def _contains_editions(page: Page) -> bool:
     """Return whether `page` or a descendant has an edition."""
-    return Edition._base_manager.filter(page__path__startswith=page.path).exists()
+    return any(path.startswith(page.path) for path in _list_edition_paths())
+
+
+@cache_until_changed
+def _list_edition_paths() -> list[str]:
+    """Cached, because the page explorer asks twice for each row."""
+    return list(Edition._base_manager.filter(page__isnull=False).values_list("page__path", flat=True))

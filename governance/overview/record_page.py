@@ -12,6 +12,7 @@ from governance.core.files.responses import serve_file, serve_unredacted_file
 from governance.core.ledger import registry as ledger_registry
 from governance.core.ledger import visibility
 from governance.core.ledger.serializers import serialize_redacted, subject_of
+from governance.core.permissions import cache_lookups
 from governance.core.redaction import permissions as redaction_permissions
 from governance.core.redaction.private_answers import can_read_private
 from governance.meetings import papers
@@ -48,6 +49,7 @@ KINDS = {str(model._meta.model_name): model for model in map(ledger_registry.get
 
 
 @read_only_view
+@cache_lookups()
 def record(request: HttpRequest, kind: str, pk: int) -> HttpResponse:
     if kind not in KINDS:
         raise Http404

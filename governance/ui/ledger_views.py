@@ -11,8 +11,9 @@ from typing import Any, TypeVar
 from django.contrib.admin.utils import get_fields_from_path
 from django.db.models import Model, Q, QuerySet
 from django.forms import modelform_factory
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404
+from django.template.response import TemplateResponse
 from django.urls import URLPattern, path, reverse
 from django.utils.html import format_html_join
 from django.utils.http import content_disposition_header
@@ -22,7 +23,7 @@ from wagtail.admin.views.generic import IndexView
 from wagtail.admin.widgets.button import Button
 from wagtail.coreutils import multigetattr
 
-from governance.core.permissions import validate_partnership_officer
+from governance.core.permissions import cache_lookups, validate_partnership_officer
 from governance.models import Person
 from governance.models.hiding.reader import redacted_rows_filter, unredacted
 from governance.ui.action_view import GovernanceActionView
@@ -94,6 +95,12 @@ def apply_changes(row: Row, values: dict[str, Any]) -> Row:
 
 class LedgerIndexView(IndexView):
     viewset: Any = None
+
+    @cache_lookups()
+    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
+        """Render the table here, so that its rows share their permission checks."""
+        response: HttpResponseBase = super().get(request, *args, **kwargs)
+        return response.render() if isinstance(response, TemplateResponse) else response
 
     def get_base_queryset(self) -> QuerySet[Any]:
         return self.viewset.get_list_queryset(self.request)

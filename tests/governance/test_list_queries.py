@@ -7,11 +7,11 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.bodies.actions import appointments
+from governance.bodies.actions import appointments, registers
 from governance.core.files import actions as file_actions
 from governance.meetings.actions import action_items, agenda, papers, schedule, work_programme
 from governance.meetings.forward_plan.actions import plan_decision
-from governance.models import LegalKind, Post, Seat
+from governance.models import LegalKind, Post, Seat, StakeholderGroup
 from governance.scrutiny.actions import questions, recommendations
 from governance.states import Outcome
 from tests.factories import governance as making
@@ -29,6 +29,7 @@ STAFF_LISTS = (
     "actions_register:index",
     "forward_plan_register:index",
     "work_programme_register:index",
+    "groups_admin:index",
 )
 PUBLIC_LISTS = ("governance:bodies", "governance:meetings", "governance:scrutiny", "governance:forward-plan")
 
@@ -39,6 +40,7 @@ def add_rows(number: int, scrutiny: making.Board, cabinet: making.Board) -> None
     clerk = scrutiny.clerk
     making.board(f"Board {number}", seats=[Seat.COUNCILLOR])
     making.member(cabinet.body, Seat.COUNCILLOR, f"Councillor {number}")
+    registers.save_record(row=StakeholderGroup(name=f"Group {number}"), by=making.BY)
     item = making.item(scrutiny, days_ago=number)
     questions.record_question(agenda_item=item, text="How long?", put_to="Head of SEND", due_on=today, by=clerk)
     recommendations.recommend(agenda_item=item, to=cabinet.body, text="Act.", received_on=today, by=clerk)

@@ -12,6 +12,7 @@ from wagtail.models import Page
 
 from governance.coproduction.selectors import public_editions
 from governance.core.ledger import visibility
+from governance.core.permissions import cache_lookups
 from governance.decisions import sign_off
 from governance.decisions.actions import confirm
 from governance.decisions.conditions.admin import presenters as condition_presenters
@@ -86,6 +87,7 @@ def get_parallel_warnings(edition: Edition) -> list[str]:
 
 
 @read_only_view
+@cache_lookups()
 def edition(request: HttpRequest, pk: int, tab: str = "overview") -> HttpResponse:
     """Show the edition's route and next step, above one of its tabs."""
     edition = get_edition(pk)
