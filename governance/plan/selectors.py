@@ -81,7 +81,8 @@ def current_years(as_at: date | None = None, *, years: list[PlanYear] | None = N
 
 def plans_in_force() -> list[PlanYear]:
     """Return the current version of each approved plan, whether or not it is public or has ended."""
-    years = PlanYear.objects.filter(edition__state__in=approval_status.BEGUN).select_related("edition__document")
+    begun = PlanYear.objects.filter(edition__state__in=approval_status.BEGUN)
+    years = begun.select_related("edition__document__overseen_by")
     return _latest_versions([year for year in years if not year.original_id or approval_status.has_begun(year.edition)])
 
 

@@ -143,11 +143,13 @@ def due_for_disposal(on: date | None = None) -> list[DueForDisposal]:
     """Return the rows due for disposal on a date, most overdue first."""
     on = on or timezone.localdate()
     rules = {rule.record_class: rule for rule in RetentionRule.objects.exclude(months=None)}
+    disposed = set(Erasure.objects.values_list("request__subject", flat=True))
+    requested = set(ErasureRequest.objects.filter(state="asked").values_list("subject", flat=True))
     lines = [
         line
         for record_class in CLASSES
         if record_class.code in rules
-        for line in _due(record_class, rules[record_class.code], on)
+        for line in _due(record_class, rules[record_class.code], on, disposed, requested)
     ]
     return sorted(lines, key=lambda line: line.since)
 
@@ -182,10 +184,10 @@ def validate_disposal(row: Model) -> list[str]:
     ]
 
 
-def _due(record_class: RecordClass, rule: RetentionRule, on: date) -> list[DueForDisposal]:
+def _due(
+    record_class: RecordClass, rule: RetentionRule, on: date, disposed: set[str], requested: set[str]
+) -> list[DueForDisposal]:
     lines: list[DueForDisposal] = []
-    disposed = set(Erasure.objects.values_list("request__subject", flat=True))
-    requested = set(ErasureRequest.objects.filter(state="asked").values_list("subject", flat=True))
     for row, start in [(row, _start(row, record_class.runs_from)) for row in record_class.rows().select_related()]:
         if start and (since := months_after(start, rule.months or 0)) <= on:
             name = subject_of(row)

@@ -212,12 +212,14 @@ class Progress:
 
 def load_progress(meetings: QuerySet[Meeting]) -> list[Progress]:
     """Return the meetings' progress without a reader. Their agendas and minutes take the same queries for any number."""
-    loaded = list(meetings.select_related("body").annotate(has_unpublished=papers.unpublished_exists()))
+    with_bodies = meetings.select_related("body").prefetch_related("body__terms")
+    loaded = list(with_bodies.annotate(has_unpublished=papers.unpublished_exists()))
     lines = _load_lines(loaded)
     versions = Minutes.objects.filter(meeting__in=loaded).order_by("version")
     latest_minutes = {minutes.meeting_id: minutes for minutes in versions}
     all_progress = []
     for meeting in loaded:
+        meeting.body.load_terms()
         progress = Progress(meeting, None)
         progress.lines = lines[meeting.pk]
         progress.has_unpublished = meeting.has_unpublished

@@ -57,7 +57,8 @@ def iter_query_steps(decisions: Sequence[Decision], on: date) -> Iterator[Meetin
 def iter_confirmation_steps(decisions: Sequence[Decision], on: date) -> Iterator[MeetingStep]:
     if not decisions:
         return
-    waiting = list(sign_off.get_waiting().filter(pk__in=[decision.pk for decision in decisions]))
+    by_id = {decision.pk: decision for decision in decisions}
+    waiting = [by_id[pk] for pk in sign_off.get_waiting().filter(pk__in=by_id).values_list("pk", flat=True)]
     for outdated in attendance_changes.list_outdated(waiting):
         waiting.remove(outdated)
         yield _correct_for_attendance(outdated, on)

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 
 from django.db.models import Q, QuerySet, prefetch_related_objects
+from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from governance.indicators.periods import list_periods
@@ -55,6 +56,20 @@ class OwnerItems:
 
 def list_rounds(year: PlanYear) -> QuerySet[ReportingRound]:
     return ReportingRound.objects.filter(year__in=year.versions())
+
+
+def group_rounds_by_plan() -> dict[int, list[ReportingRound]]:
+    """Map each plan's key to its rounds, newest first."""
+    by_plan = defaultdict(list)
+    for round in ReportingRound.objects.select_related("year").reverse():
+        by_plan[round.year.key].append(round)
+    return by_plan
+
+
+def find_plans_with_waiting() -> set[int]:
+    """Return the keys of the plans for which `list_waiting()` may find something."""
+    waiting = SubmittedUpdate.objects.filter(state=State.WAITING)
+    return set(waiting.values_list(Coalesce("year__original", "year"), flat=True))
 
 
 def get_open_round(year: PlanYear) -> ReportingRound | None:
@@ -147,8 +162,8 @@ def list_owned(person: Person) -> list[Item]:
         year_actions = [progress for progress in actions if progress.action.priority.year_id == year.pk]
         indicators = _get_indicators(year).filter(owner=person) if round else []
         year_risks = [risk for risk in own_risks if risk.year_id == year.key]
-        if year_actions or indicators or year_risks:
-            items += build_items(year, round, year_actions, [*indicators, *year_risks])
+        items += _create_items(year, round, year_actions, [*indicators, *year_risks])
+    _add_updates(items)
     return [item for item in items if item.progress or item.risk or item.is_requested]
 
 
@@ -189,15 +204,28 @@ def build_items(
 ) -> list[Item]:
     """Return an item for each action and then each of the others, with its owner and current updates."""
     prefetch_related_objects([progress.action for progress in actions], "owner__user")
+    items = _create_items(year, round, actions, others)
+    _add_updates(items)
+    return items
+
+
+def _create_items(
+    year: PlanYear, round: ReportingRound | None, actions: list[ActionProgress], others: Iterable[Indicator | Risk]
+) -> list[Item]:
     items = [Item(year, round, progress.action, progress) for progress in actions]
-    items += [Item(year, round, subject) for subject in others]
+    return items + [Item(year, round, subject) for subject in others]
+
+
+def _add_updates(items: list[Item]) -> None:
+    """Give each item its current updates, with one query for any number of plans."""
+    by_key = {(item.year.key, item.key): item for item in items}
+    updates = SubmittedUpdate.objects.select_related("round", "author", "published_as")
+    updates = updates.annotate(plan_key=Coalesce("year__original", "year"))
     # Closed rounds hold most of a plan's updates, and matter here only for pending ones and their notes.
     is_needed = Q(round__closed_on=None) | Q(state__in=SubmittedUpdate.PENDING) | ~Q(private_note="")
-    by_key = {item.key: item for item in items}
-    for update in list_updates(year).filter(is_needed):
-        if item := by_key.get(update.subject_key):
+    for update in updates.filter(is_needed, plan_key__in={item.year.key for item in items}):
+        if item := by_key.get((update.plan_key, update.subject_key)):
             item.updates.append(update)
-    return items
 
 
 def build_next_round(year: PlanYear) -> ReportingRound:

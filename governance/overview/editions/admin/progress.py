@@ -135,7 +135,7 @@ def list_documents(request: HttpRequest) -> HttpResponse:
     documents = permissions.get_readable_documents(request.user).filter(kind__in=get_page_models())
     editions = Edition.objects.filter(document__in=documents, state__in=(EditionState.IN_FORCE, *UNDER_WAY))
     editions = editions.exclude(redactor_for(request.user).kept_back("edition")).order_by("pk")
-    readable = [edition for edition in editions if can_read_draft(edition, request.user)]
+    readable = [edition for edition in editions.select_related("document") if can_read_draft(edition, request.user)]
     versions = defaultdict(list)
     for edition, status in selectors.describe_statuses(readable).items():
         versions[edition.document_id].append((edition, status))

@@ -15,6 +15,7 @@ from wagtail.admin import messages
 
 from governance.core.emails import absolute_url
 from governance.core.ledger import corrections
+from governance.core.permissions import cache_lookups
 from governance.exceptions import ActionError
 from governance.models import Person, PlanYear, ReportingLink, ReportingRound
 from governance.plan import selectors as plans
@@ -37,22 +38,24 @@ from signpost.screens.action_view import Crumb
 
 
 @read_only_view
+@cache_lookups()
 def index(request: HttpRequest) -> HttpResponse:
-    rows = [
-        _plan_context(request, year)
-        | {
-            "rounds": list(selectors.list_rounds(year).reverse()),
-            "can_open": not get_blocking_errors(rounds.validate_open, by=get_current_person(request), year=year),
-        }
-        for year in plans.plans_in_force()
-    ]
+    years = plans.plans_in_force()
+    public = plans.public_versions(years=years)
+    rounds_by_plan = selectors.group_rounds_by_plan()
+    with_waiting = selectors.find_plans_with_waiting()
+    rows = []
+    for year in years:
+        held = rounds_by_plan[year.key]
+        can_open = year in public and all(round.closed_on for round in held)
+        rows.append(_plan_context(request, year, with_waiting) | {"rounds": held, "can_open": can_open})
     return render_admin(request, "governance/admin/plan/rounds/index.html", ROUNDS_TITLE, plans=rows)
 
 
 @read_only_view
 def detail(request: HttpRequest, pk: int) -> HttpResponse:
     round = get_object_or_404(ReportingRound, pk=pk)
-    context = _plan_context(request, round.year) | {"round": round}
+    context = _plan_context(request, round.year, selectors.find_plans_with_waiting()) | {"round": round}
     shows_risks = can_read_risks(get_current_person(request), round.year)
     context["has_risks"] = shows_risks and bool(list_round_risks(round))
     if round.closed_on:
@@ -203,14 +206,14 @@ def _without_risks(groups: list[selectors.OwnerItems]) -> list[selectors.OwnerIt
     return [group for group in groups if group.items]
 
 
-def _plan_context(request: HttpRequest, year: PlanYear) -> dict[str, Any]:
+def _plan_context(request: HttpRequest, year: PlanYear, with_waiting: set[int]) -> dict[str, Any]:
     by = get_current_person(request)
     is_lead = not get_blocking_errors(validate_plan_lead, by=by, year=year)
     has_ended = year.ends_on < timezone.localdate()
     return {
         "year": year,
         "is_lead": is_lead,
-        "waiting": len(selectors.list_waiting(year)) if is_lead else 0,
+        "waiting": len(selectors.list_waiting(year)) if is_lead and year.key in with_waiting else 0,
         "outturn": find_outturn(year) if has_ended else None,
         "can_publish_outturn": has_ended and not get_blocking_errors(validate_publish, by=by, year=year),
     }

@@ -606,3 +606,19 @@ def test_every_job_with_a_button_is_walked():
     walked = {job for controls in WALKS.values() for job in controls}
 
     assert walked == {job for job in Job if job.button}
+
+
+def test_a_conditions_task_appears_when_its_meeting_starts():
+    cast = approval_rounds.boards()
+    _, decision = approve_with(cast, discharging=Condition.Discharging.BODY)
+    today = timezone.localdate()
+    starts_at = timezone.now() + timedelta(minutes=5)
+    meeting = schedule.schedule_meeting(body=cast.board, starts_at=starts_at, by=cast.clerk)
+    agenda.list_item(meeting=meeting, title="The condition", condition=decision.conditions.get(), by=cast.clerk)
+
+    def is_task():
+        return any(task.title == Job.RECORD_WHETHER_MET.sentence for task in todo.get_tasks(cast.clerk, on=today))
+
+    assert not is_task()
+    with making.clock(starts_at + timedelta(minutes=1)):
+        assert is_task()
