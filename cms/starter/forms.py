@@ -5,6 +5,7 @@ from typing import Any
 from django import forms
 from django.utils.html import strip_tags
 from wagtail.admin.rich_text import get_rich_text_editor_widget
+from wagtail.models import Page
 
 from cms.starter.answers import get_answer_id
 from cms.starter.local_details import LocalDetail
@@ -24,7 +25,8 @@ class LocalDetailsForm(StaffFormMixin, forms.Form):
         self.details = {get_answer_id(detail.question): detail for detail in details}
         self.changes: list[tuple[LocalDetail, str]] = []
         self._widget = get_rich_text_editor_widget(features=_FEATURES)
-        self._blockers = {name: _describe_blocker(detail, user) for name, detail in self.details.items()}
+        locked_ids = _find_locked_ids(details, user)
+        self._blockers = {name: _describe_blocker(detail, locked_ids) for name, detail in self.details.items()}
         for name, detail in self.details.items():
             if self._blockers[name] and name not in self.data:
                 continue
@@ -97,12 +99,21 @@ def _describe_places(detail: LocalDetail) -> str:
     return description
 
 
-def _describe_blocker(detail: LocalDetail, user: Any) -> str:
+def _find_locked_ids(details: list[LocalDetail], user: Any) -> set[int]:
+    pages = Page.objects.filter(pk__in={place.starter.page.pk for detail in details for place in detail.places})
+    locked_ids = set()
+    for page in pages.specific(defer=True).annotate_approved_schedule().prefetch_workflow_states():
+        lock = page.get_lock()
+        if lock and lock.for_user(user):
+            locked_ids.add(page.pk)
+    return locked_ids
+
+
+def _describe_blocker(detail: LocalDetail, locked_ids: set[int]) -> str:
     for place in detail.places:
         page = place.starter.page
         if place.starter.is_awaiting_approval:
             return f"You cannot change this while “{page.draft_title}” is awaiting approval."
-        lock = page.specific.get_lock()
-        if lock and lock.for_user(user):
+        if page.pk in locked_ids:
             return f"You cannot change this while “{page.draft_title}” is locked or scheduled."
     return ""

@@ -138,7 +138,7 @@ def list_counted(listings: ServiceQuerySet) -> list[Service]:
 def list_counted_pages(translation_keys: Iterable[UUID | str]) -> list[Page]:
     """Return these pages in every language, except any that a family may need to read in secret."""
     pages = Page.objects.type(BasePage).filter(translation_key__in=translation_keys)
-    versions = list(pages.defer_streamfields().specific())
+    versions = list(pages.defer_streamfields().specific().select_related("locale", for_specific_subqueries=True))
     about_danger = {page.translation_key for page in versions if _is_about_danger(page)}
     return [page for page in versions if page.translation_key not in about_danger]
 

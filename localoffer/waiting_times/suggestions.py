@@ -35,7 +35,7 @@ def get_suggestions() -> list[Suggestion]:
         return []
     listed_ids = {service.pk for service in names}
     suggestions = []
-    for page in GuidePage.objects.in_english().order_by("title"):
+    for page in GuidePage.objects.in_english().order_by("title").prefetch_related("key_services"):
         subjects = _get_subjects(page)
         services = [service for service, words in names.items() if any(subject <= words for subject in subjects)]
         if not services:

@@ -24,6 +24,7 @@ from signpost.home.tasks import Group, TaskRow
 
 class ImportIndexView(generic.IndexView):
     page_title = "Imports"
+    queryset = ImportPlan.objects.select_related("source")
 
     @cached_property
     def header_buttons(self) -> list[Any]:

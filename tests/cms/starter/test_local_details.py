@@ -17,6 +17,7 @@ from cms.starter.files import StarterFile
 from cms.starter.presenters import get_prompts
 from cms.starter.selectors import get_progress
 from localoffer.models import GuidePage
+from tests.governance.support.large_plans import count_queries
 
 URL = "/admin/starter-pages/local-details/"
 REAL_PROMPTS = {prompt for file in files.read_files() for prompt in answers.read_prompts(file.text)}
@@ -219,3 +220,13 @@ def test_only_an_editor_can_open_the_form():
     client.force_login(moderator)
 
     assert client.get(URL).url == "/admin/"
+
+
+def test_more_guides_take_no_more_queries(editor, shipped):
+    editor.get(URL)
+    few = count_queries(editor, URL)
+    more = [build_guide("three", TEAM), build_guide("four", FEE)]
+    shipped.extend(more)
+    add_drafts(more)
+
+    assert count_queries(editor, URL) == few
