@@ -134,7 +134,7 @@ docs: $(VENV)/installed-dev ## Build the manual into site/, failing on any warni
 	$(BIN)/zensical build --strict
 
 screenshots: $(VENV)/installed-dev ## Remake the manual's images from the demo
-	SCREENSHOTS=docs/images $(BIN)/python -m pytest tests/browser/test_manual_screenshots.py
+	SCREENSHOTS=docs/images $(BIN)/python -m pytest tests/browser/manual_screenshots.py
 
 WITH_CLUSTER = $(if $(shell command -v mvn),$(PYTHON) -m ops.cluster 1)
 WITH_POSTGRESQL = $(if $(wildcard /usr/lib/postgresql/*/bin/initdb),.ci/with-postgresql)

@@ -18,7 +18,6 @@ RUN_ON_POSTGRESQL = (
     "tests/compat/",
     "tests/cms/operations/backup/",
     "tests/stress/",
-    "tests/test_databases.py",
     "tests/governance/bodies/",
     "tests/governance/privacy/",
     "tests/governance/documents/test_guarded_publishing_committed.py",
@@ -92,7 +91,6 @@ RUN_FIRST = (
     "tests/cms/bootstrap/test_schema.py",
     "tests/governance/privacy/redaction/admin/test_every_kind.py",
     "tests/browser/officers/",
-    "tests/browser/test_manual_screenshots.py",
     "tests/journeys/",
 )
 

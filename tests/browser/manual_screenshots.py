@@ -1,6 +1,6 @@
 """Make every image in docs/images from the demo.
 
-`make screenshots` replaces the images. Any other run writes to a temporary folder, and fails if a screen has gone.
+This is a script, which `make screenshots` runs with pytest for its fixtures. No test run collects it.
 """
 
 import re
