@@ -12,7 +12,7 @@ unexport PYTHONDONTWRITEBYTECODE
 
 .DEFAULT_GOAL := help
 .PHONY: help bytecode setup run dev check docs screenshots bench bench-full cluster schema lock assets audit outdated coverage
-.PHONY: test test-quick test-ci ci-sqlite ci-postgresql ci-cluster
+.PHONY: test test-ci ci-sqlite ci-postgresql ci-cluster
 .PHONY: test-all prove test-slow test-postgresql test-cluster test-machines test-package test-image
 
 help: ## List the targets
@@ -66,17 +66,14 @@ dev: setup ## Serve with DEBUG and reload
 
 PYTEST := $(BIN)/python -m pytest -n auto
 
-test: $(VENV)/installed-dev ## Lint, types, everyday behaviour and each group of users' main job
-	@$(MAKE) --no-print-directory -j2 check test-quick
+test: $(VENV)/installed-dev ## Each feature's main path and privacy rule, and each group of users' main job
+	$(PYTEST) -m "everyday and not cluster"
 
 test-ci: $(VENV)/installed-dev ## What CI adds to test: other behaviour, browser journeys, PostgreSQL, a cluster and the package
 	@$(MAKE) --no-print-directory -j2 ci-sqlite ci-postgresql ci-cluster test-package
 
-test-all: test ## Everything: also the rehearsal, stress tests, search evaluation, browser sweeps and repeats on PostgreSQL
+test-all: test check ## Everything: also the rehearsal, stress tests, search evaluation, browser sweeps and repeats on PostgreSQL
 	@$(MAKE) --no-print-directory prove
-
-test-quick: $(VENV)/installed-dev
-	$(PYTEST) -m everyday
 
 ci-sqlite: $(VENV)/installed-dev
 	$(PYTEST) -m "ci and not cluster"

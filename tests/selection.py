@@ -9,72 +9,42 @@ from tests import tiers
 
 DATABASE_FIXTURES = {"db", "transactional_db", "django_db_setup"}
 RUN_ON_POSTGRESQL = (
-    "tests/cms/test_block_migration.py",
     # Triggers, constraints, locks, transactions and migrations.
     "tests/cms/middleware/test_repeated_forms.py",
     "tests/cms/middleware/test_stale_pages.py",
-    "tests/cms/operations/server/test_cache.py",
-    "tests/cms/test_health.py",
-    "tests/compat/",
     "tests/cms/operations/backup/",
-    "tests/stress/",
-    "tests/governance/bodies/",
-    "tests/governance/privacy/",
-    "tests/governance/documents/test_guarded_publishing_committed.py",
-    "tests/governance/documents/test_snapshots.py",
+    "tests/cms/operations/server/test_cache.py",
+    "tests/cms/test_block_migration.py",
+    "tests/cms/test_health.py",
+    "tests/compat/test_upgrade.py",
     "tests/governance/core/ledger/",
+    "tests/governance/decisions/test_state.py",
+    "tests/governance/documents/test_guarded_publishing_committed.py",
+    "tests/governance/privacy/test_erase.py",
     "tests/governance/test_migrations.py",
     "tests/governance/test_races.py",
     "tests/localoffer/test_merging.py",
-    "tests/search/indexing/",
-    "tests/signpost/",
+    "tests/search/indexing/test_outbox.py",
+    "tests/signpost/caching/",
+    "tests/signpost/test_migration_batches.py",
+    "tests/stress/",
     # Outside input: PostgreSQL enforces lengths and ranges, rejects NUL and aborts a transaction after an error.
-    "tests/cms/find/",
     "tests/cms/redirects/test_missing.py",
-    "tests/cms/launch/site_import/test_actions.py",
     "tests/cms/test_hostile_urls.py",
-    "tests/cms/word/",
-    "tests/governance/coproduction/consultations/",
-    "tests/governance/plan/admin/tracker_import/",
-    "tests/governance/plan/imports/",
-    "tests/governance/meetings/imports/",
-    "tests/governance/decisions/imports/",
-    "tests/governance/approvals/test_historic.py",
-    "tests/governance/indicators/",
-    "tests/governance/plan/rounds/test_links.py",
-    "tests/localoffer/feedback/",
-    "tests/localoffer/guides/test_importer.py",
-    "tests/localoffer/imports/",
-    "tests/localoffer/listings/access/",
-    "tests/localoffer/listings/test_loading.py",
-    "tests/localoffer/providers/",
-    "tests/localoffer/schools/imports/",
+    "tests/governance/indicators/test_import.py",
+    "tests/governance/meetings/imports/test_meetings.py",
+    "tests/localoffer/imports/test_bad_input.py",
+    "tests/localoffer/oruk/test_api.py",
     # Queries that rely on text matching, ordering, JSON or aggregation.
+    "tests/cms/find/test_local_offer.py",
     "tests/cms/integrations/test_erasure_properties.py",
-    "tests/cms/integrations/test_personal_data.py",
-    "tests/cms/integrations/test_website_erasure.py",
-    "tests/governance/plan/admin/table/",
     "tests/governance/decisions/test_meeting_dates.py",
-    "tests/governance/meetings/packs/",
     "tests/governance/privacy/redaction/test_actions.py",
-    "tests/governance/privacy/redaction/test_text_matching.py",
-    "tests/governance/privacy/redaction/test_versions.py",
-    "tests/localoffer/listings/admin/",
-    "tests/localoffer/schedules/admin/",
-    "tests/localoffer/overview/",
-    "tests/localoffer/waiting_times/test_admin.py",
-    "tests/localoffer/oruk/",
-    "tests/localoffer/places_to_go/",
-    "tests/localoffer/reviews/",
-    "tests/localoffer/taxonomy/",
-    "tests/localoffer/test_large_directory.py",
     "tests/localoffer/usage/",
-    "tests/localoffer/webhooks/",
     "tests/search/unmet_needs/",
-    # Sweeps that run the queries of every other page.
-    "tests/cms/accounts/",
-    "tests/cms/launch/demo/",
+    # Sweeps that run the queries of every other page and main job.
     "tests/cms/test_every_page.py",
+    "tests/journeys/",
 )
 # Files with few tests that take a long time. They start first, in this order, so that the workers finish together.
 RUN_FIRST = (
@@ -96,22 +66,21 @@ RUN_FIRST = (
 
 
 def pytest_ignore_collect(collection_path, config):
-    """Do not import a file whose tests would all be deselected. `only_on` must be in the file itself."""
+    """Do not import a file whose tests would all be deselected. `everyday` and `only_on` must be in the file itself."""
     if not collection_path.match("test_*.py"):
         return None
     path = collection_path.relative_to(config.rootpath).as_posix()
-    if config.option.markexpr == "everyday" and not path.startswith(tiers.EVERYDAY):
+    source = collection_path.read_bytes()
+    if config.option.markexpr.startswith("everyday and") and b"mark.everyday" not in source:
         return True
-    if connection.vendor == "sqlite" or path.startswith(RUN_ON_POSTGRESQL):
-        return None
-    if b"only_on" in collection_path.read_bytes():
+    if connection.vendor == "sqlite" or path.startswith(RUN_ON_POSTGRESQL) or b"only_on" in source:
         return None
     return True
 
 
 def pytest_itemcollected(item):
     markers = {marker.name for marker in item.iter_markers()}
-    item.add_marker(tiers.get_tier(item.nodeid, markers=markers, fixtures=item.fixturenames, vendor=connection.vendor))
+    item.add_marker(tiers.get_tier(item.nodeid, markers=markers, vendor=connection.vendor))
 
 
 @pytest.hookimpl(trylast=True)  # after -m has deselected tests

@@ -3,10 +3,13 @@
 import re
 from urllib.parse import urlsplit
 
+import pytest
 from bs4 import BeautifulSoup
 
 from cms.home import manual
 from tests.databases import ROOT
+
+pytestmark = pytest.mark.everyday
 
 NAVIGATION_ENTRY = re.compile(r"^ +- (?:.+: )?(\S+\.md)$", re.MULTILINE)
 

@@ -17,6 +17,8 @@ from governance.models.base import AppendOnly, GovernedQuerySet, Ledgered
 from governance.models.hiding.kinds import KINDS
 from tests.databases import ROOT
 
+pytestmark = pytest.mark.everyday
+
 GOVERNANCE = ROOT / "governance"
 APPS = ("cms", "governance", "localoffer", "search")
 WRITES = {"save", "create", "update", "delete", "get_or_create", "update_or_create", "bulk_create", "bulk_update"}

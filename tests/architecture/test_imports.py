@@ -8,6 +8,8 @@ import pytest
 
 from tests.architecture.packages import APPS, PACKAGES
 
+pytestmark = pytest.mark.everyday
+
 # A module is a screen if it, or a package that holds it, has one of these names.
 SCREENS = {"admin", "public", "views", "hooks", "ui", "overview"}
 # Django and Wagtail start from these, so they may import screens too.

@@ -12,6 +12,8 @@ from django.urls import get_resolver
 from tests.architecture.packages import PACKAGES
 from tests.databases import ROOT
 
+pytestmark = pytest.mark.everyday
+
 LIBRARIES = ("wagtail", "wagtail_modeladmin", "modelsearch", "gunicorn")
 INTERNALS = ROOT / "signpost" / "internals"
 DEFINITION = re.compile(r"(?:def |class |\.|^ *)(_[a-zA-Z]\w*)(?: =|\(self|\(cls)", re.MULTILINE)

@@ -2,7 +2,11 @@
 
 import ast
 
+import pytest
+
 from tests.databases import ROOT
+
+pytestmark = pytest.mark.everyday
 
 PACKAGES = {"cms", "governance", "localoffer", "search", "signpost"}
 # The one exception. It imports only Django, and its behaviour must never change.

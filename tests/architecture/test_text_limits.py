@@ -3,6 +3,7 @@
 import inspect
 import re
 
+import pytest
 from django import forms
 from django.urls import get_resolver
 from wagtail.models import Page, get_page_models
@@ -11,6 +12,8 @@ from cms.accounts.forms import UserTokenForm
 from signpost.forms.text_limits import TextLimitsMixin, get_default_limit
 from signpost.screens.action_view import ActionView
 from tests.architecture.packages import PACKAGES
+
+pytestmark = pytest.mark.everyday
 
 BUILDS_A_TEXT_FIELD = re.compile(r"def .*(CharField|URLField|formfield|_field|\.inputs)\(", re.DOTALL)
 

@@ -8,6 +8,8 @@ from django.apps import apps
 
 from tests.databases import ROOT
 
+pytestmark = pytest.mark.everyday
+
 # A word is not prose if it is part of a reference or a column heading, such as "edition:8".
 JARGON = re.compile(
     r"(?<![\w./#-])(editions?|(the|this|that|a|each) body|feedback themes?|two-role|to an executive|snippets?)"

@@ -36,7 +36,6 @@ def values(blocks):
     return [(block["type"], block["value"]) for block in blocks]
 
 
-@pytest.mark.slow
 def test_pages_revisions_references_and_the_menu_carry_over(release_1):
     old = migrate(import_module(f"cms.migrations.{MIGRATION[1]}").Migration.dependencies[0])
     pages = old.get_model("cms", "StandardPage").objects

@@ -143,6 +143,7 @@ def test_help_page_numbers_match_crisis_contacts(client, home):
     assert {link["href"].removeprefix("tel:") for link in links} <= known
 
 
+@pytest.mark.everyday
 def test_a_strategy_is_not_named_by_its_page(contact_details):
     page = adopted_then_edited().page
     page.refresh_from_db()

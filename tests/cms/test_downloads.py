@@ -70,7 +70,6 @@ def test_an_administrator_uploads_and_removes_the_word_template(site_settings):
     assert get_header() == "Anytown"
 
 
-@pytest.mark.slow
 def test_an_action_plan_sets_its_priorities_apart_from_its_text(demonstration):
     page = ActionPlanPage.objects.live().filter(slug__startswith="action-plan").latest("pk")
 

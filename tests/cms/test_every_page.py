@@ -4,8 +4,6 @@ import re
 from collections import Counter
 from html import unescape
 
-import pytest
-
 from governance.indicators.actions import save_indicator
 from governance.models import Indicator, Reading, Risk, SubmittedUpdate
 from tests.answers import response_text
@@ -20,7 +18,6 @@ MAX_QUERIES_BY_PATH = {"/start-here/": 75}
 MAX_PACK_QUERIES = 80
 
 
-@pytest.mark.slow
 def test_every_linked_page(demonstration, client):
     private_texts = _list_private_texts()
     problems = {}

@@ -7,6 +7,7 @@ from django.db import connection
 from cms import health
 
 
+@pytest.mark.everyday
 def test_liveness_check_needs_no_database(client):
     response = client.get("/health/live")
 
@@ -71,5 +72,6 @@ def test_an_https_site_answers_probes_over_http_for_any_host(client, home, setti
     assert client.get(url, headers={"host": "probe.invalid:8000"}).status_code == 200
 
 
+@pytest.mark.everyday
 def test_a_probe_cannot_be_posted_to(client):
     assert client.post("/health/live").status_code == 405

@@ -12,8 +12,6 @@ from localoffer.feedback.forms import CommentForm
 from tests.cms.support.query_parameters import PARAMETERS_BY_URL
 from tests.properties import examples
 
-pytestmark = pytest.mark.slow
-
 # Ten times the size of a normal page.
 MAX_BYTES = 1_000_000
 

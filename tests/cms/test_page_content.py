@@ -147,6 +147,7 @@ def test_an_editor_chooses_the_footer_links(client, home):
     assert "News" not in footer(client)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("url", ["javascript:alert(1)", "//example.org", "www.gov.uk", "/two words/"])
 def test_a_footer_link_must_be_a_path_or_a_web_address(url):
     with raises_code(ValidationError, "invalid_link"):

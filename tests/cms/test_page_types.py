@@ -105,6 +105,7 @@ def test_both_searches_find_its_text(client, page, signed_in_editor):
         assert [strip_tags(each.title) for each in find(signed_in_editor, words)["pages"]] == [TITLE], words
 
 
+@pytest.mark.everyday
 def test_it_is_in_the_sitemap_until_it_is_private(client, page):
     for child_type in page.creatable_subpage_models() if page.lists_children else ():
         get_or_add(child_type)  # an empty list may stay out of the sitemap

@@ -19,6 +19,7 @@ from tests.governance.indicators.tables import row, table
 DOCUMENTED = yaml.safe_load(get_release_file(8, "documented.yaml").read_text())
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("page", ["tests/compat/release_8/examples.md", "docs/reference/python-api.md"])
 def test_the_python_examples_run_in_order(council, tmp_path, monkeypatch, page):
     # A Saturday club alone has no session left this week on a Saturday afternoon.
@@ -44,6 +45,7 @@ def test_the_python_examples_run_in_order(council, tmp_path, monkeypatch, page):
     assert script["figures"] == {period.label: "500"}
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(("command", "flags"), DOCUMENTED["commands"].items(), ids=DOCUMENTED["commands"])
 def test_a_command_accepts_its_flags(command, flags):
     name, *subcommands = command.split()
@@ -56,6 +58,7 @@ def test_a_command_accepts_its_flags(command, flags):
     assert set(flags) <= set(parser._option_string_actions)
 
 
+@pytest.mark.everyday
 def test_the_verifier_accepts_its_flags(capsys):
     with pytest.raises(SystemExit):
         verify.main(["--help"])
@@ -63,18 +66,21 @@ def test_the_verifier_accepts_its_flags(capsys):
     assert set(DOCUMENTED["verifier_flags"]) <= set(capsys.readouterr().out.split())
 
 
+@pytest.mark.everyday
 def test_the_make_targets_exist():
     targets = re.findall(r"^([a-z-]+):", (ROOT / "Makefile").read_text(), re.MULTILINE)
 
     assert set(DOCUMENTED["make_targets"]) <= set(targets)
 
 
+@pytest.mark.everyday
 def test_the_settings_are_read():
     read = re.findall(r'env(?:\.\w+)?\(\s*"([A-Z_]+)"', (ROOT / "cms/settings.py").read_text())
 
     assert set(DOCUMENTED["settings"]) <= set(read)
 
 
+@pytest.mark.everyday
 def test_the_deployment_settings_are_read():
     for path, names in DOCUMENTED["deployment_settings"].items():
         assert set(names) <= set(re.findall(r"\$\{([A-Z_]+)", (ROOT / path).read_text())), path

@@ -27,8 +27,6 @@ from tests import databases
 from tests.compat.releases import restore_release
 from tests.crawler import crawl
 
-pytestmark = pytest.mark.slow
-
 MIDDLE_RELEASES = [pytest.param(release, marks=pytest.mark.middle_release) for release in range(2, 8)]
 RELEASES = [pytest.param(1, marks=pytest.mark.older_release), *MIDDLE_RELEASES, 8]
 only_release_1 = pytest.mark.parametrize("release", RELEASES[:1], indirect=True)

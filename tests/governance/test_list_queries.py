@@ -18,7 +18,7 @@ from tests.factories import governance as making
 from tests.governance.support import officers
 from tests.governance.support.large_plans import count_queries
 
-pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+pytestmark = pytest.mark.django_db
 
 STAFF_LISTS = (
     "governance_people_modeladmin_index",

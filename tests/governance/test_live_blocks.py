@@ -14,7 +14,6 @@ from tests.governance.support import approval_rounds, plans
 pytestmark = pytest.mark.django_db
 
 
-@pytest.mark.slow
 def test_an_indicator_is_shown_only_while_it_is_public(django_assert_num_queries):
     site = SiteSettings.for_site(Site.objects.get(is_default_site=True))
     site.council_area_code = "E08000026"
@@ -34,7 +33,6 @@ def test_an_indicator_is_shown_only_while_it_is_public(django_assert_num_queries
     assert block.render(value) == ""
 
 
-@pytest.mark.slow
 def test_a_priority_is_shown_only_once_its_plan_is_approved():
     cast = approval_rounds.boards()
     plan = plans.draft_plan(cast)

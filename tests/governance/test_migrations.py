@@ -7,7 +7,6 @@ from django.db import connection
 pytestmark = pytest.mark.django_db
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("app", ["governance", "localoffer"])
 def test_tables_have_every_column_constraint_and_index(app):
     with connection.cursor() as cursor:

@@ -18,7 +18,7 @@ from tests import databases
 from tests.factories import governance as making
 from tests.governance.support import approval_rounds, officers
 
-pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+pytestmark = pytest.mark.django_db
 
 FEW, MANY = 3, 9
 

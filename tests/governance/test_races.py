@@ -2,7 +2,6 @@
 
 import threading
 
-import pytest
 from django.db import connections
 
 from governance.audit import integrity
@@ -35,7 +34,6 @@ def run_concurrently(*functions):
     return results
 
 
-@pytest.mark.slow
 def test_two_recorders_at_once(committed):
     send = board()
     agenda_item = item(send, submit(draft(send), route(send), send))
@@ -52,7 +50,6 @@ def test_two_recorders_at_once(committed):
     assert integrity.verify().is_whole
 
 
-@pytest.mark.slow
 def test_two_confirmations_at_once(committed):
     send = board()
     decision = record(send, item(send, submit(draft(send), route(send), send)))
@@ -63,7 +60,6 @@ def test_two_confirmations_at_once(committed):
     assert integrity.verify().is_whole
 
 
-@pytest.mark.slow
 def test_two_submissions_at_once(committed):
     send = board()
     edition, approval_route = draft(send), route(send)
@@ -73,7 +69,6 @@ def test_two_submissions_at_once(committed):
     assert sorted(type(result).__name__ for result in results) == ["ActionError", "Submission"]
 
 
-@pytest.mark.slow
 def test_many_entries_at_once_have_no_gap(committed):
     def write():
         for number in range(10):

@@ -7,7 +7,6 @@ from hypothesis.stateful import run_state_machine_as_test
 from tests.governance.support.random_walks import SUPPRESSED_CHECKS, ExecutiveWalk, RandomWalk
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("machine", [RandomWalk, ExecutiveWalk])
 def test_random_walks(db, machine):
     run_state_machine_as_test(

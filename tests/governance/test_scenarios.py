@@ -140,7 +140,6 @@ def test_scenario_05_a_member_who_leaves_on_an_interest_makes_one_item_inquorate
     assert recording_errors(agenda_item=untouched, by=short.clerk, outcome=Outcome.APPROVED) == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("outcome", RESOLVABLE)
 def test_scenario_06_inquorate_body_only_notes_or_defers(outcome, db):
     short = board(rule={"at_least": 2}, seats=[Seat.NHS])
@@ -154,7 +153,6 @@ def test_scenario_06_inquorate_body_only_notes_or_defers(outcome, db):
     assert is_allowed or errors[0].code == "inquorate"
 
 
-@pytest.mark.slow
 def test_scenario_07_approved_subject_to_finance_blocks_the_next_body(send_board, wellbeing, edition, submission):
     subject_to = condition(suspensive=True, discharging=Condition.Discharging.CHAIR)
     decision = decide(send_board, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[subject_to])
@@ -174,7 +172,6 @@ def test_scenario_07_approved_subject_to_finance_blocks_the_next_body(send_board
     assert pending_submission(edition).body == wellbeing.body
 
 
-@pytest.mark.slow
 def test_scenario_08_amended_text_returns_to_earlier_body(send_board, wellbeing, edition, submission):
     decide(send_board, edition)
     agenda_item = item(wellbeing, pending_submission(edition))
@@ -191,7 +188,6 @@ def test_scenario_08_amended_text_returns_to_earlier_body(send_board, wellbeing,
     assert approval_status.public_pin(edition) == amended
 
 
-@pytest.mark.slow
 def test_scenario_09_superseded_edition_stays_public(send_board, wellbeing):
     old = adopted(send_board, wellbeing, slug="2023")
     new = adopted(send_board, wellbeing, slug="2026")
@@ -220,7 +216,6 @@ def test_scenario_10_expired_strategy_is_flagged_for_review(send_board):
     assert review.edition.standing_on(review.on) == "In force, its end date passed in 2022."
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("hour", "minute", "in_time"), [(15, 59, True), (16, 0, False), (16, 30, False)])
 def test_scenario_11_called_in_on_the_fifth_day_over_a_bank_holiday(db, hour, minute, in_time):
     """Published on Thursday, 30 April 2026; Monday, 4 May is a holiday; so the fifth working day is Friday, 8 May."""
@@ -241,7 +236,6 @@ def test_scenario_11_called_in_on_the_fifth_day_over_a_bank_holiday(db, hour, mi
     assert (call_in_actions.validate_acceptance(call_in=call_in, by=executive.clerk) == []) is in_time
 
 
-@pytest.mark.slow
 def test_scenario_12_reversal_after_call_in_keeps_both_decisions(db):
     executive, scrutiny = cabinet(), board("Scrutiny Board", kind=LegalKind.SCRUTINY)
     why = {"reasons": "It is needed.", "alternatives": "None."}
@@ -274,7 +268,6 @@ def test_scenario_12_reversal_after_call_in_keeps_both_decisions(db):
     assert approval_status.adopted_pin(edition) is None
 
 
-@pytest.mark.slow
 def test_scenario_13_evidence_for_a_decision_cannot_be_deleted(send_board, wellbeing):
     edition = adopted(send_board, wellbeing)
     text = approval_status.public_pin(edition).content
@@ -320,7 +313,6 @@ def test_scenario_14_a_wrong_outcome_is_corrected_and_stays_struck_through(send_
     assert (right.outcome, right.reasons) == (Outcome.APPROVED, "The clerk misheard.")
 
 
-@pytest.mark.slow
 def test_scenario_15_snapshot_survives_later_edits(db):
     cast = approval_rounds.boards()
     attachment = approval_rounds.document("plan.txt", b"the plan as it was")
@@ -368,7 +360,6 @@ def test_scenario_17_exempt_decision_is_not_listed_publicly(db):
     assert "public_summary_required" in error_codes(publish.validate_publication(decision=decision, by=committee.clerk))
 
 
-@pytest.mark.slow
 def test_scenario_18_overdue_recommendation_is_on_both_dashboards(db):
     scrutiny, executive = board("Scrutiny", kind=LegalKind.SCRUTINY), cabinet()
     asked_at = item(scrutiny, days_ago=90)

@@ -32,6 +32,7 @@ TABLES = [
 ]
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(("kind", "transitions", "owners"), TABLES)
 def test_every_state_is_in_its_table_and_has_an_owner(kind, transitions, owners):
     assert set(transitions) == set(kind)
@@ -39,6 +40,7 @@ def test_every_state_is_in_its_table_and_has_an_owner(kind, transitions, owners)
     assert all(owners.values())
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(("kind", "transitions", "owners"), TABLES)
 def test_every_state_can_be_reached(kind, transitions, owners):
     reached = set()
@@ -51,6 +53,7 @@ def test_every_state_can_be_reached(kind, transitions, owners):
     assert reached == set(kind)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(("heading", "drawing"), state_diagrams.render_diagrams().items())
 def test_documentation_diagrams_match_tables(heading, drawing):
     text = (ROOT / "docs" / "reference" / "states.md").read_text()
@@ -58,6 +61,7 @@ def test_documentation_diagrams_match_tables(heading, drawing):
     assert f"## {heading}\n\n```mermaid\n{drawing}\n```\n" in text
 
 
+@pytest.mark.everyday
 def test_the_table_lists_every_transition():
     table = render_table()
 
@@ -69,6 +73,7 @@ def import_function(name):
     return getattr(import_module(f"governance.{module}"), called)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("transition", TRANSITIONS, ids=lambda each: each.writes)
 def test_every_transition_names_an_action_and_validator(transition):
     assert "by" in inspect.signature(import_function(transition.writes)).parameters
@@ -109,6 +114,7 @@ def test_the_diagram_does_not_let_the_lead_officer_reopen_an_ended_edition(send_
     assert f"{edition.state} --> [*]" in state_diagrams.render_diagrams()["An edition"]
 
 
+@pytest.mark.everyday
 def test_the_diagram_shows_withdrawing_a_document_added_as_already_in_force(send_board):
     approval = prior_approvals.publish(send_board)
     with raises_code(ActionError, "edition_not_withdrawable"):
@@ -120,7 +126,6 @@ def test_the_diagram_shows_withdrawing_a_document_added_as_already_in_force(send
     assert ("in_force", "withdrawn") in read_edition_arrows()
 
 
-@pytest.mark.slow
 def test_states_only_change_as_the_tables_allow(send_board, wellbeing):
     approval_route = making.route(send_board, wellbeing, accepts=[states.Outcome.APPROVED, states.Outcome.ENDORSED])
     edition = making.draft(send_board)

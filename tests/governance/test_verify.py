@@ -59,7 +59,6 @@ def test_intact_ledger_has_no_findings(data):
     assert findings(data) == []
 
 
-@pytest.mark.slow
 def test_every_flipped_byte_is_caught():
     for place in range(len(SHORT)):
         for bit in (0x01, 0x20, 0x80):
@@ -85,7 +84,6 @@ def test_any_insertion_is_caught(place, inserted):
     assert findings(EXPORT[:place] + inserted + EXPORT[place:])
 
 
-@pytest.mark.slow
 @given(st.data())
 def test_lines_dropped_swapped_or_repeated_are_caught(data):
     lines = EXPORT.splitlines(keepends=True)
@@ -165,7 +163,6 @@ def test_non_canonical_payload_with_matching_digest_is_caught(was, becomes):
 LONG = export(200)
 
 
-@pytest.mark.slow
 @given(st.integers(0, len(LONG) - 1), st.integers(1, 255))
 def test_long_export_check_catches_flipped_bytes(place, bits):
     flipped = bytearray(LONG)
@@ -174,7 +171,6 @@ def test_long_export_check_catches_flipped_bytes(place, bits):
     assert findings(bytes(flipped))
 
 
-@pytest.mark.slow
 @given(st.data())
 def test_long_export_check_catches_dropped_or_swapped_lines(data):
     lines = LONG.splitlines(keepends=True)

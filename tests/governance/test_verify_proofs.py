@@ -479,7 +479,6 @@ class TestEd25519:
         assert verify.ed25519_verify(*map(bytes.fromhex, (public, message, signature)))
         assert not verify.ed25519_verify(*map(bytes.fromhex, (public, message + "00", signature)))
 
-    @pytest.mark.slow
     @given(st.binary(max_size=200), st.integers(0, 511))
     def test_it_agrees_with_the_library_that_signs(self, message, bit):
         private = Ed25519PrivateKey.from_private_bytes(hashlib.sha256(message).digest())

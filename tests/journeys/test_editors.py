@@ -1,7 +1,11 @@
 """An editor drafts a page, publishes it and corrects it, and a visitor sees only what was published."""
 
+import pytest
+
 from cms.models import StandardPage
 from tests.journeys.support import Browser
+
+pytestmark = pytest.mark.everyday
 
 
 def test_an_editor_drafts_publishes_and_corrects_a_page(editor, home, client):

@@ -7,6 +7,8 @@ from search.indexing import actions as indexing
 from tests.journeys.support import Browser
 from tests.localoffer.support.council import club, key
 
+pytestmark = pytest.mark.everyday
+
 CLUB = "Bounce trampoline club"
 
 

@@ -12,6 +12,8 @@ from governance.states import EditionState
 from tests.cms.launch.onboarding.support import boards_data
 from tests.journeys.support import Browser
 
+pytestmark = pytest.mark.everyday
+
 TITLE = "Every child belongs"
 SUMMARY = "Every child is heard, and gets help early."
 

@@ -32,7 +32,7 @@ from tests.governance.support import approval_rounds, plans
 from tests.journeys.support import Browser
 from tests.localoffer.support.council import TODAY
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.everyday, pytest.mark.django_db]
 
 PASSWORD = "a long new password"
 # Routes whose views do not refuse a POST, though no public page has a form for them.

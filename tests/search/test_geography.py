@@ -105,7 +105,6 @@ def test_an_older_directory_is_read_with_current_council_codes(tmp_path):
     assert list(directory.read_csv(older)) == [("S1  2HH", 435400, 387100, "E08000039")]
 
 
-@pytest.mark.slow
 def test_the_code_changes_agree_with_the_package():
     councils, successors = {row[3] for row in directory.read_package()}, directory.read_successors()
 
@@ -148,7 +147,6 @@ def test_file_without_local_postcodes_is_rejected(tmp_path, text, code):
     assert Postcode.objects.count() > 2_000
 
 
-@pytest.mark.slow
 def test_the_package_holds_all_postcodes_of_the_area():
     LoadedTable.objects.all().delete()
 

@@ -16,6 +16,8 @@ from search.query import Near, Preference, SearchRequest
 from signpost import settable_clock
 from tests.errors import raises_code
 
+pytestmark = pytest.mark.everyday
+
 HOME = Near(Point(52.40, -1.50), "CV1")
 CLUB = SearchDocument(id="club", kind="activity", url="/", title="Swimming club")
 

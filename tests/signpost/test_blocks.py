@@ -9,6 +9,8 @@ from signpost.blocks import ContentField, blocks_from_html, contents
 from signpost.blocks.media import ImageBlock, VideoBlock, parse_video_url, validate_video_url
 from tests.errors import raises_code
 
+pytestmark = pytest.mark.everyday
+
 stream = ContentField().to_python
 
 

@@ -31,33 +31,37 @@ def run(monkeypatch, tmp_path):
     return run
 
 
+@pytest.mark.everyday
 def test_version_is_signposts_and_not_djangos(run, capsys):
     assert run("--version") == ([], None)
     assert capsys.readouterr().out == f"Signpost {get_version()}\n"
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(("command", "tasks"), [("serve", "database"), ("worker", "database"), ("remind", None)])
 def test_only_serve_and_worker_default_to_the_queue(run, command, tasks):
     assert run(command, "--help") == ([["signpost", command, "--help"]], tasks)
 
 
+@pytest.mark.everyday
 def test_the_environment_overrides_the_default_queue(run):
     assert run("serve", TASKS="immediate")[1] == "immediate"
 
 
+@pytest.mark.everyday
 def test_an_env_file_in_the_current_directory_overrides_the_default_queue(run, tmp_path):
     (tmp_path / ".env").write_text("TASKS=immediate\n")
 
     assert run("serve")[1] == "immediate"
 
 
+@pytest.mark.everyday
 def test_a_checkout_keeps_its_files_wherever_the_command_runs(monkeypatch, tmp_path, pytestconfig):
     monkeypatch.chdir(tmp_path)
 
     assert resources.site_directory() == pytestconfig.rootpath
 
 
-@pytest.mark.slow
 def test_a_character_that_the_locale_lacks_is_escaped():
     command = [sys.executable, "-m", "signpost", "shell", "--no-imports", "-c", "print(chr(0x2019))"]
 
@@ -66,7 +70,6 @@ def test_a_character_that_the_locale_lacks_is_escaped():
     assert output.strip() == rb"\u2019"
 
 
-@pytest.mark.slow
 def test_another_web_server_defaults_to_the_queue(tmp_path):
     script = f"""
 import os, pathlib, signpost.resources

@@ -8,6 +8,8 @@ from signpost.dates import format_hours, format_time
 from tests.architecture.packages import PACKAGES
 from tests.databases import ROOT
 
+pytestmark = pytest.mark.everyday
+
 # Windows rejects a padding flag, such as a hyphen between the % and the d, and these four letters.
 NON_PORTABLE_CODE = re.compile(
     r"""(?:\{[^{}\n]+:|strftime\(["']|format\(.*, ["'])[^{}"'\n]*%(?:[-_0^][a-zA-Z]|[klsP])"""

@@ -11,6 +11,8 @@ from governance.ui import site as governance_site
 from localoffer.ui import site as localoffer_site
 from signpost import features
 
+pytestmark = pytest.mark.everyday
+
 SAMPLES = {"int": 1, "sha256": "0" * 64, "pack": "pack"}
 
 

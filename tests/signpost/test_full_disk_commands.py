@@ -9,6 +9,8 @@ from django.db import OperationalError
 
 from signpost.cli.base import DISK_FULL
 
+pytestmark = pytest.mark.everyday
+
 IMPORTS = [
     (app, name)
     for name, app in get_commands().items()

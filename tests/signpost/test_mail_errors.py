@@ -9,6 +9,8 @@ from django.core.mail import EmailMessage
 from signpost.background import mail_errors
 from signpost.background.mail import DirectEmailBackend
 
+pytestmark = pytest.mark.everyday
+
 
 @pytest.mark.parametrize(
     ("reply", "text", "is_bad"),

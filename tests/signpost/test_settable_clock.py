@@ -4,6 +4,8 @@ import pytest
 
 from signpost import settable_clock
 
+pytestmark = pytest.mark.everyday
+
 
 def test_today_setting_overrides_the_date(settings):
     settings.TODAY = date(2026, 3, 29)

@@ -16,7 +16,6 @@ from search.documents import SearchDocument
 from search.query import SearchRequest
 
 pytestmark = [
-    pytest.mark.slow,
     pytest.mark.cluster,
     pytest.mark.skipif(not shutil.which("mvn") and not os.environ.get("CI"), reason="Maven brings the cluster"),
 ]

@@ -28,7 +28,6 @@ from tests.conftest import fresh_copy
 from tests.stress.database_roles import site_role
 
 pytestmark = [
-    pytest.mark.slow,
     pytest.mark.only_on("postgresql", reason="the guide deploys on PostgreSQL"),
     pytest.mark.skipif(not NGINX and not os.environ.get("CI"), reason="needs nginx"),
 ]

@@ -33,7 +33,6 @@ from tests.governance.support.approval_rounds import page_of
 
 from .processes import count_statements, kill_after_seconds, kill_at_statement
 
-pytestmark = pytest.mark.slow
 logger = logging.getLogger(__name__)
 
 # Kills per fresh database, making 60 in all on SQLite and 40 on PostgreSQL. Set PROVE_SEED to try other points.

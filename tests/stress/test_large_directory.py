@@ -33,8 +33,6 @@ from tests.cms.support.admin_urls import get_admin_urls
 from tests.cms.support.query_parameters import PARAMETERS_BY_URL
 from tests.conftest import fresh_copy
 
-pytestmark = pytest.mark.slow
-
 LISTINGS = 10_000
 # The size of each subset that some page reads whole: more than SQLite's expression depth limit of 1,000.
 SUBSET = 1_100

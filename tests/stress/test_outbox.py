@@ -25,8 +25,6 @@ from search.query import SearchRequest
 
 from .processes import FORKING, SECONDS_TO_FINISH, run_concurrently
 
-pytestmark = pytest.mark.slow
-
 PLACES = 40
 ROUNDS = 3
 

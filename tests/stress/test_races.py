@@ -22,8 +22,6 @@ from tests.factories import governance as making
 
 from .processes import ActionResult, start_racers
 
-pytestmark = pytest.mark.slow
-
 # Repeats for the most important race, and for each of the others, which use the same locks.
 RACES = 100
 OTHER_RACES = 30

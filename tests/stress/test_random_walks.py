@@ -6,8 +6,6 @@ from hypothesis.stateful import run_state_machine_as_test
 
 from tests.governance.support.random_walks import SUPPRESSED_CHECKS, ExecutiveWalk, RandomWalk
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.mark.parametrize("machine", [RandomWalk, ExecutiveWalk])
 def test_long_random_walks_through_the_record(db, rng, machine):

@@ -9,7 +9,7 @@ from cms.launch.demo.loader import load
 from governance import bootstrap
 from governance.models import Decision
 
-pytestmark = [pytest.mark.slow, pytest.mark.only_on("sqlite")]
+pytestmark = pytest.mark.only_on("sqlite")
 
 
 @pytest.mark.parametrize("days", [-100, 200])

@@ -26,7 +26,6 @@ from tests import databases
 from tests.stress.database_roles import site_role
 
 pytestmark = [
-    pytest.mark.slow,
     pytest.mark.cluster,
     pytest.mark.only_on("postgresql", reason="only PostgreSQL can be shared"),
 ]

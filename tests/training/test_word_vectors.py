@@ -1,6 +1,10 @@
 """The texts that word vectors are trained on."""
 
+import pytest
+
 from training import word_vectors
+
+pytestmark = pytest.mark.everyday
 
 
 def test_every_topic_has_queries_and_descriptions():

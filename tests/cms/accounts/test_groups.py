@@ -92,7 +92,6 @@ def form_payloads(method: str, url: str, page: StrategyPage) -> Iterator[dict[st
             yield governed_page.editor_form(page) | {f"action-{intent}": "1"}
 
 
-@pytest.mark.slow
 @pytest.mark.django_db
 class TestGovernedPages:
     @pytest.fixture(scope="class", params=[EditionState.DRAFTING, EditionState.IN_GOVERNANCE, EditionState.IN_FORCE])
@@ -161,7 +160,6 @@ def _digest(model: type[models.Model]) -> str:
 # Editors
 
 
-@pytest.mark.slow
 def test_an_editor_sees_nothing_of_the_governance_section(demonstration):
     client = signed_in("editor")
     page = Edition.objects.filter(state=EditionState.IN_GOVERNANCE).latest("pk").page.specific
@@ -223,7 +221,6 @@ def site_digests() -> dict[str, str]:
     return digests(*CHECKED_APPS) | {table: of_wagtail[table] for table in CHECKED_WAGTAIL_TABLES}
 
 
-@pytest.mark.slow
 def test_auditor_cannot_change_anything(demonstration):
     client, page = signed_in("auditor"), Edition.objects.exclude(page=None).latest("pk").page.specific
     assert client.get("/admin/").status_code == 200
@@ -288,7 +285,6 @@ def test_auditor_can_view_governance_and_listings(demonstration):
 # Exempt items
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["admin", "member"])
 def test_exempt_text_is_hidden_from_other_roles_at_every_url(demonstration, name):
     item = AgendaItem.objects.filter(access__in=CLOSED).first()

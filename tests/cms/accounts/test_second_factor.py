@@ -157,7 +157,6 @@ def test_users_are_told_when_email_is_not_set_up(verified, administrator, settin
     assert mail.outbox == []
 
 
-@pytest.mark.slow
 def test_https_site_without_a_mail_server_prints_no_email():
     script = "import django.core.mail as m; django.setup(); m.send_mail('Hi', 'one-time-link', None, ['a@example.org'])"
     environment = os.environ | {"SITE_URL": "https://signpost.example", "DJANGO_SETTINGS_MODULE": "cms.settings"}

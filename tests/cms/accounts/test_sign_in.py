@@ -32,6 +32,7 @@ def _can_access_admin(client):
     return client.get("/admin/").status_code == 200
 
 
+@pytest.mark.everyday
 def test_sign_in_by_email(client, administrator, password):
     response = _sign_in(client, password)
 
@@ -228,6 +229,7 @@ def test_two_factor_setup_uses_site_template(client, administrator, password):
     assert kinds == {"totp", "recovery_codes"}
 
 
+@pytest.mark.everyday
 def test_django_admin_is_not_installed():
     with pytest.raises(NoReverseMatch):
         reverse("admin:index")

@@ -3,7 +3,6 @@
 import re
 from base64 import b64encode
 
-import pytest
 from allauth.mfa.totp.internal.auth import TOTP
 from django.contrib.auth import SESSION_KEY
 from django.core.cache import caches
@@ -66,14 +65,12 @@ def urls_that_sign_in(email, password):
     return found
 
 
-@pytest.mark.slow
 def test_no_url_accepts_a_password_without_the_second_factor(administrator, password):
     TOTP.activate(administrator, "JBSWY3DPEHPK3PXP")
 
     assert urls_that_sign_in(administrator.email, password) == set()
 
 
-@pytest.mark.slow
 def test_only_the_rate_limited_sign_in_page_accepts_a_password(administrator, password):
     assert urls_that_sign_in(administrator.email, password) == {"/account/login/"}
 

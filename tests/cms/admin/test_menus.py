@@ -59,6 +59,7 @@ def test_the_whole_sidebar_is_short(role, limit):
     assert len(read_sidebar(sign_in(role))) <= limit
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("post", [Post.MONITORING_OFFICER, Post.DATA_PROTECTION_OFFICER])
 def test_a_post_adds_its_entries_to_those_of_the_role(post):
     client = officers.signed_in(making.council_officer(post), role="Chair")

@@ -87,6 +87,7 @@ def test_a_topic_page_without_a_category_covers_its_key_guides(client, home, ban
     assert find_showing(client, ["/", guide.url]) == []
 
 
+@pytest.mark.everyday
 def test_urgent_help_has_no_banner_above_it(client, banner):
     AlertBanner.objects.update(is_site_wide=True)
     ordinary = ["/contact/", "/local-offer/search/?q=swimming"]

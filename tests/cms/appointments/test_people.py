@@ -34,6 +34,7 @@ def test_one_form_adds_a_seat_a_post_and_an_account(admin, board):
     assert mail.outbox[-1].to == ["vic@example.org"]
 
 
+@pytest.mark.everyday
 def test_a_clerk_pastes_a_list_from_the_board_page(clerk, board):
     page = clerk.get(reverse("governance_bodies_modeladmin_inspect", args=[board.pk]))
     assert f"{reverse('appointments:paste-people')}?body={board.pk}" in page.text

@@ -10,6 +10,8 @@ from cms.models import SiteSettings
 from cms.models.settings import validate_brand_colour
 from tests.errors import raises_code
 
+pytestmark = pytest.mark.everyday
+
 
 @pytest.mark.parametrize(
     ("colour", "code"), [("#777777", "low_contrast"), ("#ffdd00", "low_contrast"), ("red", "invalid_colour")]

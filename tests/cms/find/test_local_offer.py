@@ -82,6 +82,7 @@ def test_only_editors_find_drafts_and_private_pages(editor, clerk):
     assert find(clerk, "minibuses", "pages")["pages"][0].title == "Transport"
 
 
+@pytest.mark.everyday
 def test_an_unpublished_listing_is_found_by_those_who_can_see_it(client, editor, clerk):
     Service.objects.create(name="Larkspur CAFÉ", suspended_on=timezone.localdate())
     moderator = create_user("Moderator")
@@ -104,6 +105,7 @@ def test_only_editors_find_confidential_details(editor, clerk):
     assert "Larkspur" not in find(clerk, "haven", "listings")["listings"][0].snippet
 
 
+@pytest.mark.everyday
 def test_names_come_first_and_a_hidden_match_does_not_offer_more(client, editor, clerk):
     Contact.objects.create(service=Service.objects.create(name="Art"), name="Jo Larkspur", is_personal=True)
     for number in range(RESULTS_PER_GROUP - 1):

@@ -8,7 +8,7 @@ from cms.home.roles import SHORTCUTS
 from cms.launch.demo.accounts import ACCOUNTS
 from tests.admin_titles import repeats_title
 
-pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("demonstration")]
+pytestmark = pytest.mark.usefixtures("demonstration")
 
 
 def test_every_task_and_button_opens_without_a_refusal(client):

@@ -17,6 +17,7 @@ def create_user(*role_names):
     return user
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("role", [role.name for role in ROLES])
 def test_every_role_has_a_guide(role):
     name, _, anchor = roles.GUIDES[role].partition("#")
@@ -26,6 +27,7 @@ def test_every_role_has_a_guide(role):
     assert anchor in {"", *dict(page.sections)}
 
 
+@pytest.mark.everyday
 def test_help_opens_the_roles_guide_with_its_pictures(db, client):
     assert "/login/" in client.get("/admin/help/index.md").url
     client.force_login(create_user("Governance officer"))
@@ -57,6 +59,7 @@ def test_buttons_come_from_each_role_and_skip_a_job_that_needs_a_post(db):
     ]
 
 
+@pytest.mark.everyday
 def test_urgent_tasks_come_first_and_housekeeping_is_folded():
     rows = [tasks.TaskRow(tasks.Group.HOUSEKEEPING, f"Tidy {number}", "", "", "") for number in range(tasks.SHORT_LIST)]
     rows.append(tasks.TaskRow(tasks.Group.URGENT, "Read", "", "", ""))

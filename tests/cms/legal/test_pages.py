@@ -88,6 +88,7 @@ def test_an_editor_fills_in_both_pages(client, site_settings):
     assert not any(map(get_problem, SETTINGS_BY_SLUG))
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("change", "code"),
     [

@@ -109,6 +109,7 @@ def test_page_for_young_people_unlinks_an_unpublished_page(client, home, target)
     assert "<p>Go</p>" in client.get(page.url).text
 
 
+@pytest.mark.everyday
 def test_replaced_document_keeps_its_urls_and_access_rules(client, administrator, add_page, document):
     page = add_page("forms", [{"type": "attachment", "value": document.pk}])
     urls = [document.url]

@@ -74,6 +74,7 @@ def test_the_rule_that_hides_upload_successful_matches_a_held_upload(client):
     assert "Upload successful" in str(page.select_one(selector))
 
 
+@pytest.mark.everyday
 def test_multiple_upload_is_held_until_it_is_ticked(client):
     held = client.post(reverse("wagtaildocs:add_multiple"), {"files[]": upload()}).json()
     pk = held["uploaded_file_id"]

@@ -46,6 +46,7 @@ def test_permissions_and_referrer_policies(client, home, url):
     assert response.headers["X-Content-Type-Options"] == "nosniff"
 
 
+@pytest.mark.everyday
 def test_signed_in_responses_are_private(client, administrator):
     client.force_login(administrator)
 
@@ -79,6 +80,7 @@ def test_server_error_is_logged_without_query_string(client, home, caplog, monke
     assert "CV6" not in caplog.text
 
 
+@pytest.mark.everyday
 def test_head_response_has_content_length_and_no_body(home):
     from cms.wsgi import application  # imported here because it runs the start-up checks
 

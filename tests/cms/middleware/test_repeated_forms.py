@@ -1,14 +1,11 @@
 """Separate server processes that get forms at the same moment save each once, and lose none."""
 
-import pytest
 from django.urls import reverse
 
 from localoffer.models import Service
 from tests.accounts import signed_in
 from tests.localoffer.support.editors import form_of
 from tests.stress.processes import run_concurrently
-
-pytestmark = pytest.mark.slow
 
 
 def test_concurrent_requests_add_one_listing(committed):

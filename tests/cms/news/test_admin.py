@@ -69,6 +69,7 @@ def test_pressing_enter_in_a_field_does_not_publish_news():
     assert form.select_one("[type=submit]").has_attr("disabled")
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("is_live", [True, False])
 def test_an_editor_is_warned_of_a_link_that_families_cannot_see(is_live):
     editor = signed_in("Editor")

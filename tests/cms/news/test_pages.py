@@ -170,6 +170,7 @@ def search(client, settings, tmp_path):
     return find
 
 
+@pytest.mark.everyday
 def test_search_leads_with_new_news_that_the_query_names(search):
     add_listing("Gliders", description="Ice skating lessons.")
     add_news("Ice skating lessons")

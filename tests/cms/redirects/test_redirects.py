@@ -165,6 +165,7 @@ def test_an_unsuitable_file_is_rejected(text):
     assert signed_in("Editor").post(IMPORT, {"file": SimpleUploadedFile("old.csv", text.encode())}).status_code == 422
 
 
+@pytest.mark.everyday
 def test_a_workbook_gives_its_links_and_not_its_hidden_rows():
     editor = signed_in("Editor")
     file = workbook(
@@ -193,6 +194,7 @@ def test_a_loop_through_stored_redirects_is_rejected(settings):
     assert RedirectForm({"old_path": "/a's", "redirect_link": "/c"}, instance=last).is_valid()
 
 
+@pytest.mark.everyday
 def test_import_skips_the_row_that_closes_a_loop():
     file = SimpleUploadedFile("old.csv", b"From,To\n/short-breaks-old,/respite\n/respite,/short-breaks-old")
 

@@ -2,7 +2,11 @@
 
 import re
 
+import pytest
+
 from cms.starter.files import LANGUAGE_HELP, read_age_guides, read_files
+
+pytestmark = pytest.mark.everyday
 
 GUIDES = {file.name: file for file in read_files() if file.kind == "guides"}
 INVENTED = re.compile(r"coventry|warwickshire|01632|07700 ?900|example\.(?:org|com)|@today", re.IGNORECASE)

@@ -1,8 +1,11 @@
 """Reusing the HTML of components."""
 
+import pytest
 from markupsafe import Markup, escape
 
 from cms.templating.environment import render_cached
+
+pytestmark = pytest.mark.everyday
 
 
 def test_component_is_rendered_once_for_the_same_parameters():

@@ -6,6 +6,8 @@ from hypothesis import strategies as st
 
 from cms.templating import filters
 
+pytestmark = pytest.mark.everyday
+
 
 def test_long_date():
     assert filters.long_date(date(2026, 10, 4)) == "4 October 2026"

@@ -8,6 +8,8 @@ from hypothesis import strategies as st
 
 from cms.templating.filters import linkify_contacts
 
+pytestmark = pytest.mark.everyday
+
 
 @pytest.mark.parametrize(
     ("html", "links"),

@@ -1,5 +1,6 @@
 """The editor's Checks panel needs Wagtail's user bar in the preview. No other page has it."""
 
+import pytest
 from wagtail.models import Page, get_page_models
 
 from localoffer.models import GuideIndexPage, GuidePage
@@ -7,6 +8,7 @@ from localoffer.models import GuideIndexPage, GuidePage
 USER_BAR = "<wagtail-userbar>"
 
 
+@pytest.mark.everyday
 def test_every_page_type_has_the_user_bar_in_the_editors_preview(client, administrator, home):
     client.force_login(administrator)
     request = client.get("/admin/").wsgi_request

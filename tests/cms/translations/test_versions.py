@@ -187,6 +187,7 @@ def test_it_is_taken_down_when_its_version_stops_being_public(client, cast, draf
     assert not StandardPage.objects.get(pk=scheduled.pk).approved_schedule
 
 
+@pytest.mark.everyday
 def test_redacting_its_version_removes_it_from_search(
     client, cast, in_force, settings, tmp_path, django_capture_on_commit_callbacks
 ):
@@ -239,6 +240,7 @@ def test_a_lead_officer_without_the_post_cannot_add_or_edit_one(cast, draft):
         assert other.get(url).url == "/admin/"
 
 
+@pytest.mark.everyday
 def test_an_exempt_drafts_page_is_hidden_from_editors(cast, editor, home, draft):
     page = add(cast, draft)
     privacy = Privacy(access=Access.NOT_FOR_PUBLICATION, closed_reason="Commercial terms.")

@@ -252,6 +252,7 @@ def test_an_account_whose_seat_has_ended_is_emailed_only_if_it_has_another_job(b
     assert (person.user.email in remind()) == is_emailed
 
 
+@pytest.mark.everyday
 def test_the_private_link_turns_it_off_only_when_confirmed(action, remind):
     client = Client(enforce_csrf_checks=True)
     url = find_private_url(remind(1)[NIA])
@@ -288,6 +289,7 @@ def test_the_account_settings_turn_it_off(client, editor_user, remind):
     assert editor_user.email not in remind(8)
 
 
+@pytest.mark.everyday
 def test_the_preference_is_disclosed_and_erased(nia):
     WeeklyEmailPreference.objects.create(person=nia, is_on=False, last_sent_on=timezone.localdate())
     (match,) = (each for each in subject_access.search_by_name(nia.name) if each.kind == "weekly email preference")

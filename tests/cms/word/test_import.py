@@ -62,6 +62,7 @@ def test_unusable_file_is_refused_on_the_form(home, upload, code):
     assert response.context["form"].has_error("file", code)
 
 
+@pytest.mark.everyday
 def test_import_needs_page_permission(home, client, signed_in_editor):
     signed_in_editor.groups.get().page_permissions.all().delete()
     for name, page in (("word:new", home), ("word:revise", StandardPage.objects.first())):
@@ -85,6 +86,7 @@ def test_merged_cells_reach_the_snapshots_html(db):
     assert "merge" not in str(page.body.stream_block.get_searchable_content(page.body))
 
 
+@pytest.mark.everyday
 def test_missing_alt_text_is_located_by_its_main_heading(home, upload, confirm):
     file = word_file(p("Health", style="H1"), p("Aims", style="H2"), p("Long text"), p(picture()))
     confirm(upload(reverse("word:new", args=[home.pk]), file))
@@ -101,10 +103,12 @@ def test_strategys_table_scrolls_on_a_phone(db):
     assert BeautifulSoup(page.preview_html(), "html.parser").select(".scrolls > table")
 
 
+@pytest.mark.everyday
 def test_long_page_is_within_the_form_limit(rf):
     assert len(rf.post("/", {f"cell-{number}": "x" for number in range(2000)}).POST) == 2000
 
 
+@pytest.mark.everyday
 def test_tables_and_pictures_inside_a_table_are_kept_and_named():
     content = WordContent(read_word(word_file(table([table(["a", "b"]), p(picture("Map"))]))).html)
 
@@ -113,6 +117,7 @@ def test_tables_and_pictures_inside_a_table_are_kept_and_named():
     assert error_codes(content.notices) == ["nested_table", "moved_picture"]
 
 
+@pytest.mark.everyday
 def test_dropped_status_line_is_named():
     file = word_file(p("Version 3", style="S"), p("Text"), styles=style("S", name="Document Status"))
 
@@ -120,6 +125,7 @@ def test_dropped_status_line_is_named():
     assert "Version 3" in notice
 
 
+@pytest.mark.everyday
 def test_command_publishes_once_and_ends_with_the_url(home, client, tmp_path, capsys):
     file = tmp_path / "Plan.docx"
     file.write_bytes(POLICY)

@@ -64,7 +64,6 @@ def test_outcome_short_of_approval_leaves_submission_waiting(send_board, edition
     assert pending_submission(edition) == submission
 
 
-@pytest.mark.slow
 def test_condition_on_agreement_in_principle_has_no_effect_after_approval(send_board, wellbeing, edition, submission):
     agreed = decide(
         send_board, edition, Outcome.AGREED_IN_PRINCIPLE, conditions=[condition(suspensive=True, **BY_THE_CHAIR)]
@@ -100,7 +99,6 @@ def test_changed_text_restarts_at_first_body(send_board, wellbeing, route, editi
     assert again.pin.fingerprint != submission.pin.fingerprint
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("outcome", [Outcome.DEFERRED, Outcome.NOTED])
 def test_deferred_submission_can_be_decided_at_another_meeting(send_board, edition, submission, outcome):
     decide(send_board, edition, outcome)
@@ -151,7 +149,6 @@ def test_adoption_needs_every_body_on_the_same_text(send_board, wellbeing, editi
     assert len(adopt.validate_adoption(passage=passage)) == 1
 
 
-@pytest.mark.slow
 def test_editing_route_does_not_affect_round_in_progress(send_board, wellbeing, route, edition, submission):
     stage = route.stages.get(number=2)
     stage.body = cabinet().body
@@ -174,7 +171,6 @@ class TestSubmitting:
         with raises_code(ActionError, "edition_not_draft"):
             submit(edition, route, send_board)
 
-    @pytest.mark.slow
     def test_adopted_or_rejected_edition_cannot_be_resubmitted(self, send_board, wellbeing, route):
         """Otherwise the lead officer alone could undo an adoption that awaits its effective date."""
         awaiting_date, rejected = (draft(send_board, slug=slug) for slug in ("2030", "2031"))
@@ -213,7 +209,6 @@ class TestSubmitting:
         with raises_code(ActionError, "on_draft_agenda"):
             submit_actions.withdraw_edition(edition=edition, reason="The law changed.", by=send_board.lead)
 
-    @pytest.mark.slow
     @pytest.mark.parametrize("leave", [submit_actions.withdraw_edition, submit_actions.return_to_draft])
     @pytest.mark.parametrize("outcome", [Outcome.DEFERRED, Outcome.NOTED])
     def test_cannot_withdraw_deferred_submission_once_relisted(self, send_board, edition, submission, leave, outcome):

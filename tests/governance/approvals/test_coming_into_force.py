@@ -58,7 +58,6 @@ def test_edition_supersedes_previous_on_effective_date(send_board, wellbeing):
     assert (before.state, after.state) == (EditionState.SUPERSEDED, EditionState.IN_FORCE)
 
 
-@pytest.mark.slow
 def test_delayed_edition_does_not_supersede_newer_one(db, client):
     executive = cabinet()
     approval_route = route(executive)
@@ -81,7 +80,6 @@ def test_delayed_edition_does_not_supersede_newer_one(db, client):
         assert client.get(older.get_absolute_url()).status_code == 404
 
 
-@pytest.mark.slow
 def test_backdated_edition_keeps_its_date_and_supersedes_nothing(send_board, client):
     newer = adopted(send_board, slug="2026")
     older = draft(send_board, "Every child was heard.", slug="2025")
@@ -98,7 +96,6 @@ def test_backdated_edition_keeps_its_date_and_supersedes_nothing(send_board, cli
     assert with_older.in_force == older
 
 
-@pytest.mark.slow
 def test_superseded_edition_cannot_be_brought_back(send_board):
     before, after = adopted(send_board, slug="2025"), adopted(send_board)
     decided = Decision.records.get(submission__passage__edition=after)
@@ -111,7 +108,6 @@ def test_superseded_edition_cannot_be_brought_back(send_board):
         adopt.bring_into_force(edition=before, by=BY)
 
 
-@pytest.mark.slow
 def test_importing_old_decision_does_not_change_edition_order(send_board, wellbeing):
     before = historic.import_edition(
         document=draft(send_board, slug="2020").document,
@@ -140,7 +136,6 @@ def decide_long_ago(deciding_board, submission):
     return settle(deciding_board, record(deciding_board, item(deciding_board, submission, days_ago=300)))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("names_its_day", [False, True])
 def test_older_edition_supersedes_newer_only_with_explicit_date(send_board, wellbeing, names_its_day):
     older, newer = (draft(send_board, slug=slug) for slug in ("2026", "2027"))

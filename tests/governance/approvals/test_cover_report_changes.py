@@ -108,6 +108,7 @@ def test_word_marks_changes_by_colour_and_by_line(cast):
     assert (added.text, added.font.underline, str(added.font.color.rgb)) == ("8", True, "005A30")
 
 
+@pytest.mark.everyday
 def test_a_private_report_shows_changes_to_a_private_text(cast):
     change_between_boards(cast, privacy=PRIVATE, public_title="A placement")
 
@@ -129,7 +130,6 @@ def test_a_public_report_does_not_quote_a_private_text(cast):
     assert "The earlier text is not public" in text
 
 
-@pytest.mark.slow
 def test_the_changes_are_in_the_published_paper_and_pack(cast, client, settings, tmp_path):
     if not FORMATS["pdf"].is_available():
         pytest.skip("Pango is not installed.")

@@ -4,6 +4,7 @@ import re
 from datetime import timedelta
 
 import pytest
+from django.contrib.contenttypes.models import ContentType
 from django.utils import timezone
 
 from governance.audit import timeline
@@ -37,6 +38,7 @@ def module_data(submitted_edition_data):
     return submitted_edition_data
 
 
+@pytest.mark.everyday
 def test_every_ledger_action_has_event_text():
     source = "".join(path.read_text() for path in SOURCE.rglob("*.py") if "actions" in str(path.relative_to(SOURCE)))
     actions = set(re.findall(r'action="([^"{]+)"', source)) - {"append"}
@@ -45,7 +47,6 @@ def test_every_ledger_action_has_event_text():
     assert actions - set(EVENT_TEXT) == set()
 
 
-@pytest.mark.slow
 def test_every_entry_of_an_approval_round_has_a_complete_sentence(edition):
     lines = timeline.sentences(LedgerEntry.objects.all())
 
@@ -64,6 +65,7 @@ def test_edition_timeline_runs_from_creation_to_coming_into_force(edition):
     assert sentences[-1] == "Health and Wellbeing Board Chair brought Strategy 2026 into force."
 
 
+@pytest.mark.everyday
 def test_erased_name_is_not_shown(edition):
     person = Person.objects.get(name="SEND Board Lead officer")
     person.name = ERASED
@@ -89,7 +91,9 @@ def test_system_actor_is_not_shown_as_a_former_user(db, actor, named):
 
 
 def test_timeline_query_count(edition, django_assert_max_num_queries):
-    with django_assert_max_num_queries(36):
+    ContentType.objects.clear_cache()  # earlier tests may have filled it
+
+    with django_assert_max_num_queries(37):
         timeline.sentences(LedgerEntry.objects.all())
 
 
@@ -151,6 +155,7 @@ def test_long_text_change_shows_a_word_diff(send_board):
     ]
 
 
+@pytest.mark.everyday
 def test_personal_data_changes_come_from_simple_history(db):
     person = registers.save_record(row=Person(name="Asha Nurse"), by=making.BY)
     person.name = "Asha Carer"
@@ -200,6 +205,7 @@ def test_forward_plan_entry_is_shown_by_title():
     ]
 
 
+@pytest.mark.everyday
 @pytest.mark.django_db
 def test_erasure_appears_in_the_history_of_the_erased_record(send_board, monitoring, protection):
     file = file_actions.store_file(name="letter.txt", data=b"A letter.", by=send_board.clerk)
@@ -227,6 +233,7 @@ def test_consecutive_draft_saves_are_folded_into_one_line(send_board):
     assert single.endswith("saved the draft.")
 
 
+@pytest.mark.everyday
 def test_every_ledgered_model_is_in_exactly_one_filter_category():
     categorised = [name for category in CATEGORIES.values() for name in category.model_names]
 

@@ -232,6 +232,7 @@ def test_overlapping_appointment_is_rejected(send_board):
     assert appointments.appoint(valid_from=timezone.localdate() + timedelta(days=1), **details)
 
 
+@pytest.mark.everyday
 def test_every_kind_of_body_has_its_powers():
     assert set(terms_of_bodies.BY_KIND) == set(LegalKind)
 
@@ -260,6 +261,7 @@ def test_the_command_appoints_a_monitoring_officer_for_the_whole_council(db, cap
     ]
 
 
+@pytest.mark.everyday
 def test_only_command_ends_council_wide_post(send_board, monitoring):
     held = monitoring.appointments.get()
     with raises_code(ActionError, "council_wide_post"):

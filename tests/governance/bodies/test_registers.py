@@ -144,7 +144,6 @@ def rename_body(board: making.Board, name: str, **options: bool) -> Body:
     return registers.save_record(row=body, by=board.clerk, **options)
 
 
-@pytest.mark.slow
 def test_past_business_keeps_former_body_name(client, send_board):
     item = making.item(send_board, days_ago=7)
     making.settle(send_board, making.record(send_board, item))

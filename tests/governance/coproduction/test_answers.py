@@ -170,6 +170,7 @@ def test_a_refused_answer_saves_nothing(edition, review, answer):
     assert list_open(edition) == [TEN_DAYS]
 
 
+@pytest.mark.everyday
 def test_an_answer_to_a_reviewer_is_private_until_a_summary_is_published(
     client, cast, edition, everything, consultation, answer, tmp_path
 ):

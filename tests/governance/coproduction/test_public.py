@@ -1,6 +1,5 @@
 """The public co-production page, and what it must not show."""
 
-import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
@@ -65,7 +64,6 @@ def test_one_page_has_the_strategies_and_the_local_offer_and_the_old_pages_lead_
     assert client.get("/local-offer/comments/?theme=quality").url == f"{PAGE}?theme=quality"
 
 
-@pytest.mark.slow
 def test_an_approved_edition_and_its_record_link_to_each_other(client, cast, edition, theme):
     respond(cast, theme, section="What we will do")
     approval_rounds.adopt(cast, edition)
@@ -74,7 +72,6 @@ def test_an_approved_edition_and_its_record_link_to_each_other(client, cast, edi
     assert part_url(edition) in client.get(history_url(edition)).text
 
 
-@pytest.mark.slow
 def test_a_plan_action_is_linked_only_once_its_plan_is_approved(cast, edition, theme):
     action = plans.draft_plan(cast).action
     respond(cast, theme, action=action)
@@ -85,7 +82,6 @@ def test_a_plan_action_is_linked_only_once_its_plan_is_approved(cast, edition, t
     assert views.build_responses(selectors.get_themes(edition))[0].action == action
 
 
-@pytest.mark.slow
 def test_a_private_drafts_record_is_hidden_from_the_public_other_officers_and_the_ledger_export(
     client, cast, lead, edition, theme, tmp_path
 ):

@@ -1,7 +1,11 @@
 """Sections that have the same heading."""
 
+import pytest
+
 from governance.coproduction.public import _build_text_fragment
 from governance.coproduction.sections import find_section, split_sections
+
+pytestmark = pytest.mark.everyday
 
 HEALTH = "<h2>Health</h2><h3>What we will do</h3><p>Cut waits.</p>"
 PLAN = f"{HEALTH}<h2>Travel</h2><h3>What we will do</h3><p>Add buses.</p><h2>Costs</h2>A<h2>Costs</h2>B"

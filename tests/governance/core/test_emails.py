@@ -163,7 +163,6 @@ def test_delegated_decision_maker_is_asked_to_confirm(send_board, sent):
     assert {mail[0] for mail in messages} == {officer.user.email, send_board.chair.user.email}
 
 
-@pytest.mark.slow
 def test_muted_notifications_send_nothing(send_board, item, sent):
     def entered():
         with mute_notifications():
@@ -238,7 +237,6 @@ def test_a_condition_that_falls_due_is_chased_once(send_board, submission, sent)
     assert integrity.verify().is_whole
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("every_day_is_a_working_day")
 def test_condition_discharged_during_reminder_run_stays_met(send_board, submission, monkeypatch):
     """Writing an email is slow, so the clerk may record a discharge meanwhile."""

@@ -110,7 +110,6 @@ class TestMinorAndMaterial:
         assert Decision.records.filter(body=send_board.body).count() == 1
         assert integrity.verify().is_whole
 
-    @pytest.mark.slow
     def test_material_change_restarts_at_first_body(self, send_board, wellbeing, edition, submission):
         again = resubmitted(send_board, edition)
 
@@ -153,7 +152,6 @@ class TestMinorAndMaterial:
             "not_referred_back", amend_actions.resubmit_as_minor, edition=first, reason="A slip.", by=send_board.lead
         )
 
-    @pytest.mark.slow
     def test_a_second_minor_change_follows_the_first(self, send_board, wellbeing, edition, submission):
         first = resubmitted(send_board, edition)
         amend_actions.agree_minor(passage=first.passage, by=wellbeing.clerk)
@@ -168,7 +166,6 @@ class TestMinorAndMaterial:
         assert approval_status.adopted_pin(edition) == second.pin
 
 
-@pytest.mark.slow
 def test_unauthorised_amendment_is_not_adopted(send_board, wellbeing, edition, submission):
     decide(send_board, edition)
     write(edition, "Something nobody has seen.", author=send_board.lead)
@@ -200,7 +197,6 @@ class TestInTheMeeting:
         assert decision.pin.amends == submission.pin
         assert pending_submission(edition).pin == decision.pin
 
-    @pytest.mark.slow
     def test_only_earlier_bodies_must_concur(self, send_board, wellbeing, edition, submission):
         decide(send_board, edition)
         decision = amend(send_board, wellbeing, edition)
@@ -218,7 +214,6 @@ class TestInTheMeeting:
         assert approval_status.adopted_pin(edition) == decision.pin
         assert Decision.records.filter(body=wellbeing.body).count() == 1
 
-    @pytest.mark.slow
     def test_correcting_minutes_does_not_move_edition(self, send_board, wellbeing, edition, submission):
         first = decide(send_board, edition)
         amend(send_board, wellbeing, edition)
@@ -238,7 +233,6 @@ class TestInTheMeeting:
         assert page.locked
         assert page.current_workflow_task.body == send_board.body
 
-    @pytest.mark.slow
     @pytest.mark.parametrize("is_decided", [False, True])
     def test_correcting_superseded_decision_keeps_amended_text(
         self, send_board, wellbeing, edition, submission, is_decided
@@ -265,7 +259,6 @@ class TestInTheMeeting:
         else:
             assert (pending_submission(edition).body, pending_submission(edition).pin) == (send_board.body, amended)
 
-    @pytest.mark.slow
     def test_second_amendment_goes_back_to_other_body(self, send_board, wellbeing, edition, submission):
         decide(send_board, edition)
         amend(send_board, wellbeing, edition)
@@ -275,7 +268,6 @@ class TestInTheMeeting:
         decide(wellbeing, edition)
         assert approval_status.adopted_pin(edition) == last.pin
 
-    @pytest.mark.slow
     def test_route_can_allow_amendment_without_concurrence(self, send_board, wellbeing):
         edition = draft(send_board, slug="2030")
         submit(edition, route(send_board, wellbeing, amending=RouteStage.Amending.ALONE, named="Alone"), send_board)
@@ -362,7 +354,6 @@ class TestClericalCorrection:
         assert approval_status.public_pin(edition) == amended
         assert integrity.verify().is_whole
 
-    @pytest.mark.slow
     def test_correction_survives_correcting_the_minutes(self, send_board, wellbeing, edition, submission, approved):
         write(edition, "Every child is heard!", author=send_board.lead)
         amended = amend_actions.amend_under(decision=approved, by=send_board.lead)
@@ -386,7 +377,6 @@ class TestClericalCorrection:
 
         assert error_codes(errors) == ["concerns_other_decision"]
 
-    @pytest.mark.slow
     def test_can_be_voided_until_confirmed(self, send_board, wellbeing, edition, submission, approved):
         write(edition, "Every child is heard!", author=send_board.lead)
         amended = amend_actions.amend_under(decision=approved, by=send_board.lead)
@@ -414,7 +404,6 @@ class TestClericalCorrection:
 
         assert_rejected("later_stage_reached", amend_actions.amend_under, decision=first, by=send_board.lead)
 
-    @pytest.mark.slow
     def test_corrections_are_chained(self, send_board, wellbeing, edition, submission, approved):
         pins = []
         for words in ("Every child is heard!", "Every child is heard?"):

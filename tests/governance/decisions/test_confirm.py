@@ -149,7 +149,6 @@ class TestByLink:
         assert "Confirm decision" in page.content.decode()
         assert not Confirmation.objects.filter(decision=decision).exists()
 
-    @pytest.mark.slow
     def test_correction_is_labelled_as_a_correction(self, client, by_link, sent, django_capture_on_commit_callbacks):
         first, url, data = sent
         client.post(url, data | press_confirm(first))
@@ -200,7 +199,6 @@ class TestByLink:
         with clock(now + confirmations.LOCKOUT_DURATION):
             assert client.post(url, data | press_confirm(decision)).status_code == 200
 
-    @pytest.mark.slow
     def test_failures_are_counted_across_links_and_reset_on_success(self, client, sent):
         _, url, data = sent
         others = [reverse("governance:decision-confirm", args=[number]) for number in range(10**6, 10**6 + 4)]

@@ -189,7 +189,6 @@ class TestDelegatingResolution:
 
         assert_rejected("delegation_not_approved", decide_between_meetings, **self.kwargs_under(send_board, delegation))
 
-    @pytest.mark.slow
     def test_delegation_fields_are_validated(self, client, send_board):
         listed = item(send_board)
         power = {"delegates": Basis.CHAIRS_ACTION}
@@ -382,7 +381,6 @@ def test_lawful_bases_depend_on_legal_kind(db, kind, basis, code):
     )
 
 
-@pytest.mark.slow
 @given(data=st.data())
 @settings(max_examples=examples(60), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 def test_every_valid_mandate_is_lawful(every_kind, data):
@@ -495,7 +493,6 @@ class TestInPrivate:
         assert f"Date {format_date(day)}" in shown
         assert "(paragraph 3 of Schedule 12A). It is a bid." in shown
 
-    @pytest.mark.slow
     def test_making_public_needs_reason_and_leaves_record_unchanged(self, client, send_board, wellbeing):
         decision = settle(send_board, record_delegated(send_board, **self.PRIVATELY))
         before = Decision.records.filter(pk=decision.pk).values().get()
@@ -527,7 +524,6 @@ class TestInPrivate:
             by=send_board.clerk,
         )
 
-    @pytest.mark.slow
     def test_decision_is_made_public_with_its_text(self, client, send_board, submission, monitoring):
         decision = settle(send_board, record_delegated(send_board, submission=submission, **self.PRIVATELY))
         assert self.SECRET not in client.get("/decisions.json").content.decode()

@@ -203,7 +203,6 @@ def test_a_board_short_of_its_quorum_cannot_decide(send_board, outcome):
     assert record(short, item, outcome).quorum["met"] is True
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("outcome", [Outcome.NOTED, Outcome.DEFERRED])
 def test_a_board_short_of_its_quorum_may_note_and_defer_and_nothing_follows(send_board, outcome):
     short = board("Forum", rule={"at_least": 2}, seats=[Seat.NHS])
@@ -218,7 +217,6 @@ def test_a_board_short_of_its_quorum_may_note_and_defer_and_nothing_follows(send
     assert pending_submission(edition).pk == item.submission_id
 
 
-@pytest.mark.slow
 def test_inquorate_meeting_cannot_agree_recommendation(client, db):
     short = board("Forum", rule={"at_least": 2}, seats=(Seat.NHS, Seat.SCHOOL))
     meeting = on_the_agenda(short, held=False).meeting
@@ -242,6 +240,7 @@ def test_inquorate_meeting_cannot_agree_recommendation(client, db):
     assert NOT_BINDING not in page
 
 
+@pytest.mark.everyday
 def test_rejected_motion_is_headed_as_proposal(client, send_board):
     decision = record(send_board, on_the_agenda(send_board), Outcome.REJECTED, wording="That it be granted.")
 
@@ -289,7 +288,6 @@ def test_rerecording_keeps_both_records(send_board, item):
     confirm.confirm_decision(decision=second, by=send_board.chair)
 
 
-@pytest.mark.slow
 def test_when_its_recorder_has_left_another_clerk_replaces_an_entry(send_board, item):
     first = record(send_board, item, Outcome.REJECTED)
     successor = making_person("The next clerk")
@@ -464,7 +462,6 @@ def test_submission_is_a_snapshot_of_the_draft(send_board):
     assert "Written afterwards." not in submission.pin.html
 
 
-@pytest.mark.slow
 def test_departure_after_confirmed_item_can_be_recorded(send_board, submission):
     """The chair confirms the first item during the meeting, and a member leaves before the next."""
     item = on_the_agenda(send_board, submission, days_ago=1)
@@ -481,7 +478,6 @@ def test_departure_after_confirmed_item_can_be_recorded(send_board, submission):
     assert [each.pk for each in attendance_rules.entitled_members(after)] == [head.pk]
 
 
-@pytest.mark.slow
 def test_attendee_cannot_be_added_to_confirmed_item(send_board, item):
     nurse, head = member(send_board.body, Seat.NHS, "A nurse"), member(send_board.body, Seat.SCHOOL, "A head")
     attend(item, send_board.clerk, nurse)

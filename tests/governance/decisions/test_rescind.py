@@ -82,7 +82,6 @@ def concerning(first, kind=CORRECTION):
 CORRECTING = Outcome.APPROVED
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("kind", [RESCISSION, CORRECTION])
 def test_superseded_decision_links_to_later_one(client, send_board, kind):
     first = settle(send_board, record(send_board, item(send_board)))
@@ -91,7 +90,6 @@ def test_superseded_decision_links_to_later_one(client, send_board, kind):
     assert f'href="{then.get_absolute_url()}"' in client.get(first.get_absolute_url(), {"version": "earlier"}).text
 
 
-@pytest.mark.slow
 def test_pending_decisions_cannot_be_confirmed_after_rescission(send_board, edition, submission):
     first = decide(send_board, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition(discharging="chair")])
     met = record_discharge(send_board, first.conditions.get())
@@ -110,7 +108,6 @@ def test_pending_decisions_cannot_be_confirmed_after_rescission(send_board, edit
     assert not decision_selectors.confirmations_overdue(on=in_a_year).exists()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("outcome", [Outcome.APPROVED, Outcome.REJECTED])
 def test_next_bodys_decision_has_no_effect_after_rescission(send_board, wellbeing, edition, submission, outcome):
     first = decide(send_board, edition)
@@ -164,7 +161,6 @@ def test_rescission_cannot_be_noted(send_board):
     )
 
 
-@pytest.mark.slow
 def test_legacy_inquorate_rescission_cannot_be_confirmed(three, quorate, monkeypatch):
     first = settle(three, record(three, quorate(three, 2)))
     with monkeypatch.context() as patch:
@@ -177,7 +173,6 @@ def test_legacy_inquorate_rescission_cannot_be_confirmed(three, quorate, monkeyp
     assert error_codes(errors) == ["rescission_outcome_invalid", "inquorate"]
 
 
-@pytest.mark.slow
 def test_inquorate_form_omits_rescind_and_correct(three, quorate):
     settle(three, record(three, quorate(three, 2)))
 
@@ -212,7 +207,6 @@ class TestRescission:
             SubmissionState.WITHDRAWN,
         }
 
-    @pytest.mark.slow
     def test_adopted_edition_returns_to_draft(self, send_board, wellbeing, edition):
         adoption = adopt(send_board, wellbeing, edition, after_days=14)
 
@@ -236,7 +230,6 @@ class TestRescission:
         assert document_selectors.get_document_overview(edition.document).in_force is None
         assert integrity.verify().is_whole
 
-    @pytest.mark.slow
     def test_edition_can_be_resubmitted(self, send_board, wellbeing, route, edition, submission):
         revisit(send_board, decide(send_board, edition), RESCISSION)
         edition.refresh_from_db()
@@ -244,7 +237,6 @@ class TestRescission:
 
         assert submit(edition, route, send_board).passage.number == 2
 
-    @pytest.mark.slow
     @pytest.mark.parametrize("outcome", [Outcome.REJECTED, Outcome.WITHDRAWN])
     def test_rescinding_rejection_or_withdrawal_allows_resubmission(
         self, send_board, route, edition, submission, outcome
@@ -257,7 +249,6 @@ class TestRescission:
         assert edition.state == EditionState.DRAFTING
         assert submit(edition, route, send_board).passage.number == 2
 
-    @pytest.mark.slow
     def test_edition_rejected_by_another_body_stays_rejected(self, send_board, wellbeing, edition, submission):
         first = decide(send_board, edition)
         decide(wellbeing, edition, Outcome.REJECTED)
@@ -267,7 +258,6 @@ class TestRescission:
         edition.refresh_from_db()
         assert edition.state == EditionState.REJECTED
 
-    @pytest.mark.slow
     def test_rejected_rescission_has_no_effect(self, send_board, wellbeing, edition):
         adoption = adopt(send_board, wellbeing, edition)
 
@@ -276,7 +266,6 @@ class TestRescission:
         edition.refresh_from_db()
         assert edition.state == EditionState.IN_FORCE
 
-    @pytest.mark.slow
     def test_conditions_lapse(self, send_board, wellbeing, edition, submission):
         first = decide(send_board, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition()])
 
@@ -301,7 +290,6 @@ class TestRescission:
             assert_rejected("earlier_decision_required", record_decision, **of_send | kind)
             assert_rejected("reason_required", record_decision, **of_send | kind | {"reasons": " "}, concerns=confirmed)
 
-    @pytest.mark.slow
     def test_cannot_rescind_twice(self, send_board):
         first = settle(send_board, record(send_board, item(send_board)))
         revisit(send_board, first, RESCISSION)
@@ -310,7 +298,6 @@ class TestRescission:
             "earlier_decision_superseded", record_decision, **record_kwargs(send_board, kind=RESCISSION, concerns=first)
         )
 
-    @pytest.mark.slow
     def test_corrected_decision_is_rescinded_via_its_correction(self, client, send_board, edition, submission):
         """This also applies if both were resolved at one meeting and the correction was confirmed first."""
         first = decide(send_board, edition)
@@ -343,7 +330,6 @@ class TestCorrection:
         assert (status.corrected_by, status.is_struck_through) == (right, True)
         assert approval_status.acceptances(submission.passage) == {}
 
-    @pytest.mark.slow
     def test_approval_corrected_to_deferral_returns_to_body(self, send_board, wellbeing, edition, submission):
         wrong = decide(send_board, edition)
         item(wellbeing, pending_submission(edition), held=False)
@@ -362,7 +348,6 @@ class TestCorrection:
         assert approval_status.public_pin(edition) == submission.pin
         assert integrity.verify().is_whole
 
-    @pytest.mark.slow
     def test_removing_condition_advances_edition(self, send_board, wellbeing, edition, submission):
         wrong = decide(send_board, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition(suspensive=True)])
 
@@ -371,7 +356,6 @@ class TestCorrection:
         assert pending_submission(edition).body == wellbeing.body
         assert not decision_selectors.confirmed_conditions()
 
-    @pytest.mark.slow
     @pytest.mark.parametrize("others", [[], [condition(text="That it is printed.", suspensive=True)]])
     def test_making_condition_non_suspensive_advances_edition(self, send_board, wellbeing, edition, submission, others):
         conditional = Outcome.APPROVED_WITH_CONDITIONS
@@ -381,7 +365,6 @@ class TestCorrection:
 
         assert pending_submission(edition).body == wellbeing.body
 
-    @pytest.mark.slow
     def test_effective_date_is_corrected(self, send_board, wellbeing, edition):
         adoption = adopt(send_board, wellbeing, edition, after_days=7)
         meant = timezone.localdate() + timedelta(days=70)
@@ -391,7 +374,6 @@ class TestCorrection:
         edition.refresh_from_db()
         assert (edition.state, edition.effective_on) == (EditionState.ADOPTED, meant)
 
-    @pytest.mark.slow
     @pytest.mark.parametrize("outcome", [Outcome.DEFERRED, Outcome.APPROVED])
     def test_correcting_deferral_does_not_affect_later_approval(
         self, send_board, wellbeing, edition, submission, outcome
@@ -404,7 +386,6 @@ class TestCorrection:
         decide(wellbeing, edition)
         assert (edition.state, approval_status.public_pin(edition)) == (EditionState.IN_FORCE, submission.pin)
 
-    @pytest.mark.slow
     def test_correcting_back_to_approval_advances_edition(self, send_board, wellbeing, edition, submission):
         wrongly = revisit(send_board, decide(send_board, edition), CORRECTION, Outcome.REFERRED_BACK)
 
@@ -414,7 +395,6 @@ class TestCorrection:
         decide(wellbeing, edition)
         assert edition.state == EditionState.IN_FORCE
 
-    @pytest.mark.slow
     def test_edition_returned_to_draft_stays_a_draft(self, send_board, wellbeing, edition, submission):
         deferred = decide(send_board, edition, Outcome.DEFERRED)
         submit_actions.return_to_draft(edition=edition, reason="The figures are old.", by=send_board.lead)
@@ -424,7 +404,6 @@ class TestCorrection:
         edition.refresh_from_db()
         assert edition.state == EditionState.DRAFTING
 
-    @pytest.mark.slow
     def test_cannot_postpone_edition_in_force(self, send_board, wellbeing, edition):
         adoption = adopt(send_board, wellbeing, edition)
         in_ten_weeks = timezone.localdate() + timedelta(days=70)
@@ -435,7 +414,6 @@ class TestCorrection:
             **record_kwargs(wellbeing, effective_on=in_ten_weeks, **concerning(adoption)),
         )
 
-    @pytest.mark.slow
     def test_met_condition_stays_met(self, send_board, wellbeing, edition, submission):
         required = condition(suspensive=True, discharging=Condition.Discharging.CHAIR)
         conditional = Outcome.APPROVED_WITH_CONDITIONS
@@ -471,7 +449,6 @@ class TestCorrection:
             recording_errors(agenda_item=item(send_board), by=send_board.clerk, **required, **concerning(first)) == []
         )
 
-    @pytest.mark.slow
     @pytest.mark.parametrize("recorded", [Outcome.REJECTED, Outcome.WITHDRAWN])
     def test_correcting_to_approval_advances_edition(self, send_board, wellbeing, edition, submission, recorded):
         wrong = decide(send_board, edition, recorded)
@@ -486,7 +463,6 @@ class TestCorrection:
         assert approval_status.public_pin(edition) == submission.pin
         assert integrity.verify().is_whole
 
-    @pytest.mark.slow
     def test_wording_correction_has_no_other_effect(self, send_board, wellbeing, edition):
         adoption = adopt(send_board, wellbeing, edition)
         pin = approval_status.public_pin(edition)
@@ -497,7 +473,6 @@ class TestCorrection:
         assert edition.state == EditionState.IN_FORCE
         assert approval_status.public_pin(edition) == pin
 
-    @pytest.mark.slow
     def test_correction_shows_both_quorums(self, client, quorate, three):
         quorate(three, 3)
         first = settle(three, record(three, quorate(three, 3), Outcome.REJECTED))
@@ -518,7 +493,6 @@ class TestCorrection:
 
         assert "original_inquorate" in error_codes(errors)
 
-    @pytest.mark.slow
     def test_edition_in_force_is_rejected_if_corrected_to_rejection(self, send_board, wellbeing, edition):
         adoption = adopt(send_board, wellbeing, edition)
 
@@ -581,7 +555,6 @@ REFERRED_BACK, REJECTED, WITHDRAWN = Outcome.REFERRED_BACK, Outcome.REJECTED, Ou
 IN_GOVERNANCE, DRAFTING = EditionState.IN_GOVERNANCE, EditionState.DRAFTING
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("recorded", "since", "what_follows"),
     [
@@ -646,7 +619,6 @@ def test_correction_moves_edition_as_if_recorded_originally(
             assert (edition.state, [each.body.name for each in wait]) == expected, meant
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("meant", [APPROVED, REJECTED])
 def test_correction_withdraws_item_from_next_agenda(client, send_board, edition, submission, meant):
     deferred = decide(send_board, edition, DEFERRED)
@@ -660,7 +632,6 @@ def test_correction_withdraws_item_from_next_agenda(client, send_board, edition,
     assert "This item has been withdrawn" in client.get(page).content.decode()
 
 
-@pytest.mark.slow
 def test_adjourned_item_is_not_withdrawn_when_decided_at_next_meeting(send_board, edition, submission):
     not_taken = item(send_board, submission)
     in_a_week = timezone.now() + timedelta(days=7)
@@ -686,7 +657,6 @@ def amend_at_next_board(send, wellbeing, edition):
     return amended
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("meant", "state", "pending"), [(APPROVED, EditionState.ADOPTED, []), (DEFERRED, IN_GOVERNANCE, [FIRST])]
 )
@@ -712,7 +682,6 @@ def resubmit_minor_to_next_board(send, wellbeing, edition):
     return amend.resubmit_as_minor(edition=edition, reason="Parents are named.", by=send.lead).pin
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("changed", [amend_at_next_board, resubmit_minor_to_next_board])
 def test_body_reconsiders_latest_text(send_board, wellbeing, changed):
     edition = draft(send_board, slug="2030")
@@ -726,7 +695,6 @@ def test_body_reconsiders_latest_text(send_board, wellbeing, changed):
     assert (pending.body, pending.pin) == (send_board.body, by_now)
 
 
-@pytest.mark.slow
 def test_earlier_body_is_not_asked_again_about_minor_change(send_board, wellbeing, edition):
     decide(send_board, edition)
     changed = resubmit_minor_to_next_board(send_board, wellbeing, edition)
@@ -740,7 +708,6 @@ def test_earlier_body_is_not_asked_again_about_minor_change(send_board, wellbein
     assert (edition.state, approval_status.public_pin(edition)) == (EditionState.IN_FORCE, changed)
 
 
-@pytest.mark.slow
 def test_bodys_own_amendment_falls_with_its_decision(send_board, edition, submission):
     agenda_item = item(send_board, submission)
     write(edition, "Every child and every parent is heard.", author=send_board.lead)
@@ -752,7 +719,6 @@ def test_bodys_own_amendment_falls_with_its_decision(send_board, edition, submis
     assert pending_submission(edition).pin == submission.pin
 
 
-@pytest.mark.slow
 @pytest.mark.django_db
 def test_public_lists_show_rescission(client, send_board):
     says = "rescinded since"
@@ -782,7 +748,6 @@ def test_listing_later_status_takes_one_query(send_board, django_assert_num_quer
     assert (statuses[first.pk], Decision.records.get(pk=first.pk).taken_back) == ("rescinded since", "rescinded since")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("kind", [RESCISSION, CORRECTION])
 def test_cannot_rescind_or_correct_at_earlier_meeting(send_board, kind):
     first = settle(send_board, record(send_board, item(send_board)))

@@ -117,7 +117,6 @@ def test_the_confirmation_link_shows_the_shortfall(client, django_capture_on_com
     assert f"{SHORTFALL_LABEL} {NO_PAPERS_SHORTFALL} Reason given: {URGENCY_REASON}" in officers.words(response)
 
 
-@pytest.mark.slow
 def test_a_program_that_gives_no_reason_still_records_the_decision(send_board, item, client):
     decision = making.settle(send_board, making.record(send_board, item))
 
@@ -149,7 +148,6 @@ def test_an_exempt_decision_states_the_shortfall_but_not_the_reason(client):
         assert URGENCY_REASON not in output
 
 
-@pytest.mark.slow
 def test_the_reason_can_be_withheld_and_erased(send_board, item, monitoring, protection, client):
     decision = making.settle(send_board, making.record(send_board, item, shortfall_reason=URGENCY_REASON))
     target = {"subject": decision, "part": "shortfall_reason"}

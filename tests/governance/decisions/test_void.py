@@ -69,7 +69,6 @@ def void_by_correction(deciding_board, decision):
     return settle(deciding_board, record(deciding_board, item(deciding_board), MISTAKE, **kwargs))
 
 
-@pytest.mark.slow
 def test_voided_decision_names_no_decision_maker(client, send_board):
     first = settle(send_board, record_chairs_action(send_board))
     assert "The chair decided this." in client.get(first.get_absolute_url()).content.decode()
@@ -80,7 +79,6 @@ def test_voided_decision_names_no_decision_maker(client, send_board):
         assert "decided this." not in client.get(each.get_absolute_url()).content.decode()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("outcome", [Outcome.APPROVED, Outcome.REJECTED])
 def test_submission_reopens_when_void_is_confirmed(send_board, wellbeing, edition, submission, outcome):
     mistake = void(send_board, record_chairs_action(send_board, submission=submission, outcome=outcome))
@@ -202,7 +200,6 @@ class TestVoidingPrivateDecision:
             **changed,
         )
 
-    @pytest.mark.slow
     def test_text_visibility_is_restored_immediately(self, client, send_board, submission, edition):
         decision = self.decided(send_board, submission)
         assert not urls_containing(crawl(client), edition.title)
@@ -213,7 +210,6 @@ class TestVoidingPrivateDecision:
         assert history_url(edition) in urls_containing(pages, f"Awaiting approval: {edition.title}")
         assert urls_containing(pages, self.NAME) == []
 
-    @pytest.mark.slow
     def test_text_visibility_is_restored_by_correction(self, client, send_board, wellbeing, submission, edition):
         """The text had advanced to the next body in private."""
         decision = settle(send_board, self.decided(send_board, submission))
@@ -226,7 +222,6 @@ class TestVoidingPrivateDecision:
         assert history_url(edition) in urls_containing(pages, f"Awaiting approval: {edition.title}")
         assert urls_containing(pages, self.NAME) == []
 
-    @pytest.mark.slow
     def test_text_visibility_is_restored_when_on_next_agenda(self, send_board, wellbeing, submission, edition):
         decision = settle(send_board, self.decided(send_board, submission))
         item(wellbeing, pending_submission(edition), held=False)
@@ -235,7 +230,6 @@ class TestVoidingPrivateDecision:
 
         assert (pending_submission(edition).body, pending_submission(edition).access) == (send_board.body, Access.OPEN)
 
-    @pytest.mark.slow
     def test_text_visibility_is_restored_despite_different_ground(self, send_board):
         committee = board("Health Board", kind=LegalKind.COUNCIL_COMMITTEE)
         edition = draft(send_board, slug="2030")
@@ -255,7 +249,6 @@ class TestVoidingPrivateDecision:
 
         assert (pending_submission(edition).body, pending_submission(edition).access) == (send_board.body, Access.OPEN)
 
-    @pytest.mark.slow
     def test_text_on_private_agenda_item_stays_private_until_item_is_public(self, send_board, submission, edition):
         deferred = settle(send_board, self.decided(send_board, submission, outcome=Outcome.DEFERRED))
         listed = item(send_board, pending_submission(edition), held=False)
@@ -284,7 +277,6 @@ class TestVoidingPrivateDecision:
         submission.refresh_from_db()
         assert submission.access == Access.NOT_FOR_PUBLICATION
 
-    @pytest.mark.slow
     @pytest.mark.parametrize(
         "undo",
         [void, lambda deciding_board, decision: void_by_correction(deciding_board, settle(deciding_board, decision))],
@@ -311,7 +303,6 @@ class TestVoidingPrivateDecision:
         chain.export(tmp_path / "chain")
         assert self.NAME not in (tmp_path / "chain").read_text()
 
-    @pytest.mark.slow
     def test_make_public_form_lists_affected_decisions(self, send_board, submission, edition):
         decision = self.decided(send_board, submission)
         clerk = officers.signed_in(send_board.clerk, role="Governance officer")
@@ -322,7 +313,6 @@ class TestVoidingPrivateDecision:
             assert "mark it as entered in error first" in page
 
 
-@pytest.mark.slow
 def test_voided_decision_is_not_marked_adopted_later(client, send_board, wellbeing, submission, edition):
     mistake = settle(send_board, void(send_board, record_chairs_action(send_board, submission=submission)))
 
@@ -355,7 +345,6 @@ def test_noting_item_removed_from_agenda_is_dropped(send_board):
     assert WorkItem.objects.get().state == WorkItem.State.DROPPED
 
 
-@pytest.mark.slow
 def test_noting_item_on_published_agenda_shows_withdrawn(client, send_board):
     decision = record_chairs_action(send_board)
     meeting = schedule.schedule_meeting(
@@ -385,7 +374,6 @@ def test_conditions_lapse(send_board):
     assert decision.conditions.get().state == ConditionState.LAPSED
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "strike",
     [void, lambda deciding_board, decision: void_by_correction(deciding_board, settle(deciding_board, decision))],
@@ -421,7 +409,6 @@ class TestAfterConfirmation:
         assert correction not in Decision.records.exclude_voided()
         assert decision not in Decision.records.exclude_voided()
 
-    @pytest.mark.slow
     def test_later_decision_is_unaffected(self, send_board, wellbeing, edition, submission):
         deferred = settle(send_board, record_chairs_action(send_board, submission=submission, outcome=Outcome.DEFERRED))
         decide(send_board, edition)
@@ -430,7 +417,6 @@ class TestAfterConfirmation:
 
         assert pending_submission(edition).body == wellbeing.body
 
-    @pytest.mark.slow
     def test_voided_decision_is_not_a_diff_baseline(self, send_board, route, edition, submission):
         decision = settle(
             send_board, record_chairs_action(send_board, submission=submission, outcome=Outcome.REFERRED_BACK)
@@ -444,7 +430,6 @@ class TestAfterConfirmation:
 
         assert text_diff.since_own_decision(send_board.body, pin) is None
 
-    @pytest.mark.slow
     def test_no_notice_or_effective_date_is_pending(self, client, db):
         executive = cabinet()
         officer = {"basis": Basis.DELEGATED, "decided_by": executive.lead, "alternatives": "None."}
@@ -470,7 +455,6 @@ class TestAfterConfirmation:
 
         assert set(Decision.records.exclude_voided()) == {approval}
 
-    @pytest.mark.slow
     @pytest.mark.parametrize("kind", [Decision.Kind.CORRECTION, Decision.Kind.RESCISSION])
     def test_void_cannot_be_corrected_or_rescinded(self, send_board, kind):
         mistake = settle(send_board, void(send_board, record_chairs_action(send_board)))

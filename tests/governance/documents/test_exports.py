@@ -73,6 +73,7 @@ def test_a_submitted_version_is_for_officers_only(client, send_board, route, edi
     assert all(url in screen for url in admin_urls(edition))
 
 
+@pytest.mark.everyday
 def test_a_redacted_version_cannot_be_downloaded_by_the_public(client, send_board, monitoring):
     edition = making.adopted(send_board)
 
@@ -82,6 +83,7 @@ def test_a_redacted_version_cannot_be_downloaded_by_the_public(client, send_boar
     assert public_url(edition) not in client.get(edition.get_absolute_url()).text
 
 
+@pytest.mark.everyday
 def test_private_text_is_marked_and_kept_to_its_board(send_board, edition, item, officer):
     private_session.make_item_private(
         agenda_item=item,

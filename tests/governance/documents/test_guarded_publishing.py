@@ -61,7 +61,6 @@ def test_an_editor_cannot_change_a_page_on_its_route(governed, root):
     assert governed.unchanged()
 
 
-@pytest.mark.slow
 def test_a_new_page_cannot_be_created_live(governed, root):
     shelf = StrategiesPage.objects.get()
     url = reverse("wagtailadmin_pages:add", args=["cms", "strategypage", shelf.pk])
@@ -73,7 +72,6 @@ def test_a_new_page_cannot_be_created_live(governed, root):
     assert governed.unchanged()
 
 
-@pytest.mark.slow
 def test_bulk_actions_do_not_affect_page(governed, root):
     before = governed.page
 
@@ -88,7 +86,6 @@ def test_bulk_actions_do_not_affect_page(governed, root):
     assert governed.unchanged()
 
 
-@pytest.mark.slow
 def test_bulk_actions_on_parent_do_not_affect_page(governed, root):
     before = governed.page.live
 
@@ -100,7 +97,6 @@ def test_bulk_actions_on_parent_do_not_affect_page(governed, root):
     assert governed.unchanged()
 
 
-@pytest.mark.slow
 def test_no_view_of_the_admin_unpublishes_deletes_moves_or_unlocks_it(governed, root):
     before = governed.page
 
@@ -115,7 +111,6 @@ def test_no_view_of_the_admin_unpublishes_deletes_moves_or_unlocks_it(governed, 
     assert governed.unchanged()
 
 
-@pytest.mark.slow
 def test_the_admin_makes_no_live_copy(governed, root):
     for choice in ("publish_copies", "alias"):
         root.post(
@@ -132,7 +127,6 @@ def test_the_admin_makes_no_live_copy(governed, root):
     assert governed.unchanged()
 
 
-@pytest.mark.slow
 def test_an_editor_may_copy_the_text_into_a_new_draft(governed, root):
     root.post(
         reverse("wagtailadmin_pages:copy", args=[governed.page.pk]),
@@ -162,7 +156,6 @@ def test_schedule_is_ignored_and_other_pages_still_publish(governed):
     assert governed.unchanged()
 
 
-@pytest.mark.slow
 def test_expiry_does_not_change_public_text(governed):
     Page.objects.filter(pk=governed.page.pk).update(live=True, expire_at=timezone.now() - timedelta(minutes=5))
 
@@ -192,7 +185,6 @@ def api(governed, settings):
     return call
 
 
-@pytest.mark.slow
 def test_api_denies_publish_unpublish_and_delete(governed, api):
     before = governed.page.live
 
@@ -203,7 +195,6 @@ def test_api_denies_publish_unpublish_and_delete(governed, api):
     assert governed.unchanged()
 
 
-@pytest.mark.slow
 def test_a_superuser_cannot_move_or_copy_it_live_through_the_api(governed, api):
     moved = api("post", "actions/move/", {"destination_id": HomePage.objects.get().pk})
     copied = api("post", "actions/copy/", {"destination_id": StrategiesPage.objects.get().pk, "slug": "copy"})
@@ -221,14 +212,12 @@ def test_a_superuser_cannot_publish_an_edit_through_the_api(governed, api):
     assert governed.unchanged()
 
 
-@pytest.mark.slow
 def test_api_revert_does_not_publish(governed, api):
     api("post", "actions/revert/", {"revision_id": governed.page.revisions.earliest("pk").pk})
 
     assert governed.unchanged()
 
 
-@pytest.mark.slow
 def test_the_publish_action_is_refused_to_a_superuser(governed, root):
     user = governed_page.get_user_model().objects.get(email="root@example.org")
     action = action_registry.get_action_class(Page, "publish")
@@ -242,7 +231,6 @@ def test_the_publish_action_is_refused_to_a_superuser(governed, root):
 # A shell
 
 
-@pytest.mark.slow
 def test_a_revision_published_from_a_shell_is_refused(governed):
     with pytest.raises(PermissionDenied):
         governed.draft.publish()
@@ -250,7 +238,6 @@ def test_a_revision_published_from_a_shell_is_refused(governed):
     assert governed.unchanged()
 
 
-@pytest.mark.slow
 def test_skipping_permission_checks_still_requires_approval(governed):
     with pytest.raises(PermissionDenied):
         governed.page.publish(governed.draft, skip_permission_checks=True)
@@ -258,7 +245,6 @@ def test_skipping_permission_checks_still_requires_approval(governed):
     assert governed.unchanged()
 
 
-@pytest.mark.slow
 def test_publishing_through_the_base_page_changes_nothing(governed):
     base = Page.objects.get(pk=governed.page.pk)
 
@@ -269,14 +255,12 @@ def test_publishing_through_the_base_page_changes_nothing(governed):
     assert governed.unchanged()
 
 
-@pytest.mark.slow
 def test_updating_live_changes_nothing(governed):
     StrategyPage.objects.filter(pk=governed.page.pk).update(live=True, title=governed_page.UNAPPROVED, summary="New")
 
     assert governed.unchanged()
 
 
-@pytest.mark.slow
 def test_saving_a_live_page_changes_nothing(governed):
     page = governed.page
     page.live, page.title, page.body = True, governed_page.UNAPPROVED, body_of(governed_page.UNAPPROVED)
@@ -285,7 +269,6 @@ def test_saving_a_live_page_changes_nothing(governed):
     assert governed.unchanged()
 
 
-@pytest.mark.slow
 def test_unpublishing_from_a_shell_is_refused_and_the_base_page_harmless(governed):
     with pytest.raises(PermissionDenied):
         governed.page.unpublish()
@@ -294,7 +277,6 @@ def test_unpublishing_from_a_shell_is_refused_and_the_base_page_harmless(governe
     assert governed.unchanged()
 
 
-@pytest.mark.slow
 def test_moving_it_in_a_shell_changes_nothing(governed):
     url = governed.edition.get_absolute_url()
     Page.objects.filter(pk=governed.page.pk).update(live=True)
@@ -307,7 +289,6 @@ def test_moving_it_in_a_shell_changes_nothing(governed):
     assert governed.unchanged()
 
 
-@pytest.mark.slow
 def test_deleting_the_page_is_refused(governed):
     with pytest.raises(ProtectedError):
         Page.objects.get(pk=governed.page.pk).delete()
@@ -315,7 +296,6 @@ def test_deleting_the_page_is_refused(governed):
     assert governed.unchanged()
 
 
-@pytest.mark.slow
 def test_deleting_the_pages_above_is_refused(governed):
     with pytest.raises(ProtectedError):
         StrategiesPage.objects.get().delete()
@@ -335,7 +315,6 @@ def _copies(governed):
     yield page.create_alias(parent=home, update_slug="aliased")
 
 
-@pytest.mark.slow
 def test_a_live_copy_shows_nothing(governed):
     copy, _ = _copies(governed)
 
@@ -345,7 +324,6 @@ def test_a_live_copy_shows_nothing(governed):
     assert governed.unchanged()
 
 
-@pytest.mark.slow
 def test_an_alias_leads_to_the_edition_if_that_is_public(governed):
     _, alias = _copies(governed)
 
@@ -359,7 +337,6 @@ def test_an_alias_leads_to_the_edition_if_that_is_public(governed):
     assert governed.unchanged()
 
 
-@pytest.mark.slow
 def test_a_governed_page_cannot_be_translated(governed):
     welsh = Locale.objects.create(language_code="cy")
 
@@ -370,7 +347,6 @@ def test_a_governed_page_cannot_be_translated(governed):
     assert governed.unchanged()
 
 
-@pytest.mark.slow
 def test_sitemap_and_page_url_point_to_edition(governed, client):
     page = governed.page
     sitemap = client.get("/sitemap.xml").text
@@ -379,7 +355,6 @@ def test_sitemap_and_page_url_point_to_edition(governed, client):
     assert sitemap.count(f"{page.url}</loc>") == (governed.edition.state == EditionState.IN_FORCE)
 
 
-@pytest.mark.slow
 def test_editors_still_see_the_draft(governed, root):
     response = root.get(reverse("wagtailadmin_pages:view_draft", args=[governed.page.pk]))
 
@@ -387,6 +362,5 @@ def test_editors_still_see_the_draft(governed, root):
     assert governed.page.get_latest_revision_as_object().readable_html() in response.content.decode()
 
 
-@pytest.mark.slow
 def test_the_public_does_not_see_the_draft_view(governed):
     assert governed_page.read(reverse("wagtailadmin_pages:view_draft", args=[governed.page.pk]))[0] == 302

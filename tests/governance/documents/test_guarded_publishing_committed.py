@@ -11,8 +11,6 @@ from wagtail.models import Revision
 from tests.governance.support import governed_page
 from tests.governance.support.approval_rounds import adopt, boards, draft, page_of
 
-pytestmark = pytest.mark.slow
-
 
 def test_adopted_text_is_public_after_commit(committed):
     cast = boards()

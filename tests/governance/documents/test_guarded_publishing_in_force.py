@@ -15,7 +15,7 @@ from tests.answers import download_status
 from tests.governance.support import governed_page
 from tests.governance.support.approval_rounds import body_of, document
 
-pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture(scope="module")

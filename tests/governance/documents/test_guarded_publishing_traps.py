@@ -25,7 +25,7 @@ from tests.factories import governance as making
 from tests.governance.support import governed_page, officers
 from tests.governance.support.approval_rounds import body_of, decide, page_of, submit
 
-pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture(scope="module")

@@ -44,7 +44,6 @@ def _is_still_unpublished(governed):
 # The workflow
 
 
-@pytest.mark.slow
 def test_a_task_finished_by_hand_publishes_nothing(at_the_last_board):
     with pytest.raises(PermissionDenied):
         _state(at_the_last_board).current_task_state.approve()
@@ -52,7 +51,6 @@ def test_a_task_finished_by_hand_publishes_nothing(at_the_last_board):
     assert _is_still_unpublished(at_the_last_board)
 
 
-@pytest.mark.slow
 def test_a_task_finished_by_hand_on_the_way_publishes_nothing(governed):
     _state(governed).current_task_state.approve()
     with pytest.raises(PermissionDenied):
@@ -69,7 +67,6 @@ def test_a_workflow_finished_by_hand_publishes_nothing(governed):
     assert _is_still_unpublished(governed)
 
 
-@pytest.mark.slow
 def test_current_task_cannot_be_deactivated(at_the_last_board, root):
     task = _state(at_the_last_board).current_task_state.task
 
@@ -81,7 +78,6 @@ def test_current_task_cannot_be_deactivated(at_the_last_board, root):
     assert _is_still_unpublished(at_the_last_board)
 
 
-@pytest.mark.slow
 def test_deactivating_the_only_task_publishes_nothing(at_the_last_board):
     base = Task.objects.get(pk=_state(at_the_last_board).current_task_state.task_id)
 
@@ -91,7 +87,6 @@ def test_deactivating_the_only_task_publishes_nothing(at_the_last_board):
     assert _is_still_unpublished(at_the_last_board)
 
 
-@pytest.mark.slow
 def test_a_deleted_task_publishes_nothing(at_the_last_board):
     Task.objects.filter(pk__in=BoardStageTask.objects.values("pk")).delete()
 
@@ -101,7 +96,6 @@ def test_a_deleted_task_publishes_nothing(at_the_last_board):
     assert _is_still_unpublished(at_the_last_board)
 
 
-@pytest.mark.slow
 def test_an_emptied_workflow_publishes_nothing(at_the_last_board):
     state = _state(at_the_last_board)
     WorkflowTask.objects.filter(workflow=state.workflow).delete()
@@ -113,7 +107,6 @@ def test_an_emptied_workflow_publishes_nothing(at_the_last_board):
     assert _is_still_unpublished(at_the_last_board)
 
 
-@pytest.mark.slow
 def test_a_deactivated_workflow_publishes_nothing(governed, root):
     workflow = _state(governed).workflow
 
@@ -123,7 +116,6 @@ def test_a_deactivated_workflow_publishes_nothing(governed, root):
     assert governed.page.get_lock().for_user(None)
 
 
-@pytest.mark.slow
 def test_a_workflow_of_wagtails_own_publishes_nothing(governed):
     _state(governed).cancel()
     Page.objects.filter(pk=governed.page.pk).update(locked=False)
@@ -142,7 +134,6 @@ def test_the_editor_offers_no_way_to_submit_or_cancel(governed, root):
         assert f'name="{name}"' not in shown
 
 
-@pytest.mark.slow
 def test_requester_cannot_cancel_workflow(governed, root):
     lead = governed.cast.lead.user
     lead.is_superuser = True
@@ -158,7 +149,6 @@ def test_requester_cannot_cancel_workflow(governed, root):
     assert _is_still_unpublished(governed)
 
 
-@pytest.mark.slow
 def test_workflow_action_via_another_page_has_no_effect(governed, root):
     other = HomePage.objects.get().add_child(instance=StandardPage(title="Hours", slug="hours"))
     other.save_revision()
@@ -178,7 +168,6 @@ def test_workflow_action_via_another_page_has_no_effect(governed, root):
     assert _is_still_unpublished(governed)
 
 
-@pytest.mark.slow
 def test_an_ordinary_page_still_goes_through_wagtails_workflow(governed):
     other = HomePage.objects.get().add_child(instance=StandardPage(title="Hours", slug="hours", live=False))
     other.save_revision()
@@ -191,7 +180,6 @@ def test_an_ordinary_page_still_goes_through_wagtails_workflow(governed):
     assert other.live
 
 
-@pytest.mark.slow
 def test_page_stays_locked_after_workflow_is_cancelled(governed):
     lock = governed.page.get_lock()
     _state(governed).cancel()
@@ -207,7 +195,6 @@ def test_page_stays_locked_after_workflow_is_cancelled(governed):
 # Revisions
 
 
-@pytest.mark.slow
 def test_an_edited_revision_is_refused(governed):
     pinned = Revision.objects.get(pk=Pin.objects.get().revision_id)
     pinned.content["title"] = governed_page.UNAPPROVED
@@ -218,7 +205,6 @@ def test_an_edited_revision_is_refused(governed):
     assert _is_still_unpublished(governed)
 
 
-@pytest.mark.slow
 def test_autosave_cannot_overwrite_snapshot_revision(governed):
     page = governed.page
     page.body = body_of(governed_page.UNAPPROVED)
@@ -229,7 +215,6 @@ def test_autosave_cannot_overwrite_snapshot_revision(governed):
     assert _is_still_unpublished(governed)
 
 
-@pytest.mark.slow
 def test_edits_during_approval_are_not_published(governed):
     page = governed.page
     page.body = body_of(governed_page.UNAPPROVED)
@@ -263,7 +248,6 @@ def test_the_file_of_a_draft_is_for_editors_only(governed, root, now):
     assert download_status(root, drafted.url) == 200
 
 
-@pytest.mark.slow
 def test_a_file_replaced_on_the_way_does_not_stop_the_edition_from_being_public(governed, upload):
     governed_page.replace(upload)
 

@@ -34,7 +34,6 @@ def test_the_boards_decisions_make_it_public():
     assert page_of(edition).live_revision_id == edition.pins.get().revision_id
 
 
-@pytest.mark.slow
 def test_the_adopted_text_may_be_published_again():
     cast = boards()
     edition = adopt(cast, draft(cast, governed_page.DECIDED))
@@ -70,7 +69,6 @@ def test_submitting_clears_publishing_schedule():
     assert (page_of(edition).go_live_at, page_of(edition).expire_at) == (None, None)
 
 
-@pytest.mark.slow
 def test_adopted_text_goes_live_despite_go_live_date():
     cast = boards()
     edition = draft(cast, governed_page.DECIDED)
@@ -118,7 +116,6 @@ def _swap_snapshot(edition):
         making.save_without_ledger(submission)
 
 
-@pytest.mark.slow
 def test_rows_that_bypass_ledger_publish_nothing():
     cast = boards()
     edition = draft(cast, governed_page.DECIDED)
@@ -138,7 +135,6 @@ def test_rows_that_bypass_ledger_publish_nothing():
         edition.refresh_from_db()
 
 
-@pytest.mark.slow
 def test_state_that_bypasses_ledger_does_not_publish_early():
     cast = boards(effective_after_days=30)
     edition = adopt(cast, draft(cast, governed_page.DECIDED))

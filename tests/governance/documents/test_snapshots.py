@@ -141,6 +141,7 @@ def test_author_who_may_be_an_unlinked_post_holder_is_rejected(edition, send_boa
 
 
 class TestStore:
+    @pytest.mark.everyday
     def test_the_same_bytes_are_kept_once_and_cannot_be_written_to(self):
         sha256 = storage.store(b"some bytes")
 
@@ -148,6 +149,7 @@ class TestStore:
         assert storage.path(sha256).stat().st_mode & 0o222 == 0
         assert [each.name for each in storage.path(sha256).parent.iterdir() if each.name == sha256] == [sha256]
 
+    @pytest.mark.everyday
     def test_storing_again_repairs_a_corrupt_file(self):
         sha256 = storage.store(b"more bytes")
         storage.path(sha256).chmod(0o644)
@@ -211,6 +213,7 @@ def test_ungoverned_page_is_rejected(edition, send_board):
     assert error_codes(snapshots.validate_snapshot(edition=edition)) == ["not_governed"]
 
 
+@pytest.mark.everyday
 def test_snapshot_name_uses_local_time():
     pin = Pin(title="The plan", pinned_at=datetime(2026, 7, 1, 15, 2, tzinfo=UTC))
 

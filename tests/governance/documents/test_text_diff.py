@@ -21,10 +21,12 @@ def between(before, after) -> Difference:
     return text_diff.between(pinned(*before), pinned(*after))
 
 
+@pytest.mark.everyday
 def test_the_same_text_has_no_difference():
     assert between(["One.", "Two."], ["One.", "Two."]).sentence == "Nothing changed."
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     "html", ["<table><tr><td>{}</td><td><p>weeks</p></td></tr></table>", "<ul><li>{}<ul><li>weeks</li></ul></li></ul>"]
 )
@@ -34,6 +36,7 @@ def test_change_beside_a_nested_paragraph_is_shown(html):
     assert any("12" in each.after for each in difference.changed)
 
 
+@pytest.mark.everyday
 def test_a_changed_paragraph_shows_its_words():
     (changed,) = between(["Every child is heard."], ["Every young child is heard."]).changed
 
@@ -46,6 +49,7 @@ def test_a_changed_paragraph_shows_its_words():
     assert changed.text == "Every young child is heard."
 
 
+@pytest.mark.everyday
 def test_new_paragraph_is_shown_as_added():
     found = between(["Every child is heard."], ["Every child is heard.", "Schools have money for it."])
 
@@ -53,12 +57,14 @@ def test_new_paragraph_is_shown_as_added():
     assert found.sentence == "1 paragraph changed."
 
 
+@pytest.mark.everyday
 def test_removed_paragraph_keeps_its_text():
     (gone,) = between(["Every child is heard.", "There is money."], ["Every child is heard."]).changed
 
     assert (gone.change, gone.text) == (Change.REMOVED, "There is money.")
 
 
+@pytest.mark.everyday
 def test_structural_change_is_reported():
     before, after = pinned("One."), pinned("One.")
     after.fingerprint = "another"
@@ -69,6 +75,7 @@ def test_structural_change_is_reported():
 TEXTS = st.lists(st.lists(st.sampled_from(["a", "b", "c", "d"]), min_size=1, max_size=6).map(" ".join), max_size=8)
 
 
+@pytest.mark.everyday
 @given(before=TEXTS, after=TEXTS)
 def test_both_texts_can_be_rebuilt_from_diff(before, after):
     found = between(before, after).paragraphs

@@ -76,7 +76,6 @@ def test_workflow_is_cancelled_on_withdrawal(cast, edition):
     assert _state(edition).status == WorkflowState.STATUS_CANCELLED
 
 
-@pytest.mark.slow
 def test_a_second_passage_starts_at_the_first_board(cast, edition):
     decide(cast, edition)
     decide(cast, edition, Outcome.REFERRED_BACK)
@@ -95,7 +94,6 @@ def test_sync_is_idempotent(cast, edition):
     assert list(TaskState.objects.values_list("pk", "status")) == before
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("harm", ["cancelled", "emptied", "ahead", "task_deleted", "workflow_deleted", "switched_off"])
 def test_sync_repairs_manual_changes(cast, edition, harm):
     state = _state(edition)
@@ -131,7 +129,6 @@ def test_a_task_can_be_switched_off_when_nothing_waits_there(edition):
     assert not BoardStageTask.objects.get(name="Health and Wellbeing Board").active
 
 
-@pytest.mark.slow
 def test_body_with_two_stages_has_two_tasks(cast):
     to_endorse = RouteStage.Purpose.ENDORSE
     again = RouteStage(route=cast.route, number=3, body=cast.board, purpose=to_endorse, accepts=[Outcome.APPROVED])

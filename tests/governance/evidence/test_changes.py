@@ -52,7 +52,6 @@ def reword(edition):
     return actions.save_finding(edition=edition, finding=finding, title="Demand is falling", by=BY)
 
 
-@pytest.mark.slow
 def test_ratings_that_went_down_or_up_are_in_the_report_and_on_the_page(client, cast, sef, criterion):
     second = start_edition(cast, sef.document, "2091")
     judge(second, criterion, "improve")
@@ -71,7 +70,6 @@ def test_ratings_that_went_down_or_up_are_in_the_report_and_on_the_page(client, 
     assert "Transport is safe" not in read_report()
 
 
-@pytest.mark.slow
 def test_published_papers_keep_their_findings_unless_redacted(cast, draft_jsna, monitoring):
     approval_rounds.submit(cast, draft_jsna)
     paper = publish_papers(cast)
@@ -91,7 +89,6 @@ def test_published_papers_keep_their_findings_unless_redacted(cast, draft_jsna, 
     assert "Key findings" not in as_text(cover_report.for_paper(paper))
 
 
-@pytest.mark.slow
 def test_the_next_board_is_told_that_a_finding_changed(cast, draft_jsna):
     approval_rounds.submit(cast, draft_jsna)
     approval_rounds.decide(cast, draft_jsna)
@@ -100,7 +97,6 @@ def test_the_next_board_is_told_that_a_finding_changed(cast, draft_jsna):
     assert "(new or changed since the draft last went to a board): Demand is falling" in read_report()
 
 
-@pytest.mark.slow
 def test_later_changes_to_findings_are_marked(client, cast, draft_jsna):
     dropped = actions.save_finding(edition=draft_jsna, title="Buses are late", by=BY)
     approval_rounds.adopt(cast, draft_jsna)

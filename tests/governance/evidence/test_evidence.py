@@ -30,6 +30,7 @@ def test_only_the_lead_officer_adds_findings_and_only_to_a_jsna(send_board, jsna
         actions.save_finding(edition=initial_data["sef"], title="Demand is rising", by=send_board.lead)
 
 
+@pytest.mark.everyday
 def test_evidence_is_superseded_only_from_the_day_of_the_next_edition(initial_data, jsna, priority):
     old = actions.save_finding(edition=initial_data["old_jsna"], title="Demand is flat", by=BY)
     actions.set_citations(priority=priority, evidence=[old], by=BY)
@@ -46,6 +47,7 @@ def test_evidence_from_a_draft_is_not_public(send_board, jsna, priority):
     assert selectors.get_priority_evidence(priority) == []
 
 
+@pytest.mark.everyday
 def test_withholding_an_edition_hides_its_findings(client, monitoring, jsna, priority, finding):
     redaction_actions.withhold(subject=jsna, ground=Withholding.Ground.PERSONAL, by=monitoring)
     assert selectors.get_priority_evidence(priority) == []

@@ -44,7 +44,6 @@ def test_a_new_sef_starts_from_the_approved_judgements_and_names_missing_ones(le
     assert criterion.title not in check
 
 
-@pytest.mark.slow
 def test_the_lead_moves_citations_to_the_same_criterion_until_the_plan_ends(cast, lead, sef, criterion, priority):
     draft = start_edition(cast, sef.document, "2091")
     assert not has_task(cast)
@@ -65,7 +64,6 @@ def test_the_lead_moves_citations_to_the_same_criterion_until_the_plan_ends(cast
     assert not has_task(cast)
 
 
-@pytest.mark.slow
 def test_a_reworded_finding_is_matched_two_editions_later(cast, lead, priority):
     jsna = editions.create_document(title="JSNA", slug="jsna", kind=Document.Kind.JSNA, overseen_by=cast.board, by=BY)
     first = import_edition(jsna, "2090")
@@ -89,7 +87,6 @@ def test_a_reworded_finding_is_matched_two_editions_later(cast, lead, priority):
     assert "“Buses are late”, which is not in jsna 2092" in page
 
 
-@pytest.mark.slow
 def test_an_approved_plan_keeps_its_citations_unless_the_lead_chooses_to_move_them(cast, lead, sef, priority):
     approval_rounds.adopt(cast, priority.year.edition)
     draft = approval_rounds.adopt(cast, start_edition(cast, sef.document, "2091"))

@@ -54,7 +54,6 @@ def test_downloads_mark_the_judgements_so_that_an_import_does_not_repeat_them(se
         assert "Waits are short." in str(outline.parts).partition(GENERATED)[2]
 
 
-@pytest.mark.slow
 def test_judgements_are_locked_until_a_condition_needs_a_change(cast, sef, criterion):
     draft = start_edition(cast, sef.document, "2091")
     submitted = approval_rounds.submit(cast, draft).pin
@@ -85,7 +84,6 @@ def test_an_edit_after_approval_is_public_only_once_its_correction_is_accepted(c
     assert cited(priority) == ["Help arrives on time: Developing"]
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("clerk")
 def test_whoever_edited_a_judgement_cannot_check_its_correction(cast, sef, criterion):
     second = making.person("Second lead", signs_in=True)
@@ -117,7 +115,6 @@ def test_editing_a_criterion_changes_only_drafts(cast, sef, criterion):
     assert not start_edition(cast, sef.document, "2092").judgements.exists()
 
 
-@pytest.mark.slow
 def test_a_sef_submitted_before_snapshots_held_judgements_is_published_with_a_summary(client, cast, sef):
     draft = start_edition(cast, sef.document, "2091")
     with (
@@ -138,7 +135,6 @@ def test_a_sef_submitted_before_snapshots_held_judgements_is_published_with_a_su
     assert "not part of the approved text" in page
 
 
-@pytest.mark.slow
 def test_redaction_and_erasure_reach_every_snapshot(client, cast, sef, monitoring, protection):
     later = approval_rounds.adopt(cast, start_edition(cast, sef.document, "2091"))
     judgement = sef.judgements.get()

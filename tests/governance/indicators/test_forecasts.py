@@ -125,6 +125,7 @@ def test_a_ledger_export_withholds_the_actuals_of_a_private_indicator(indicator)
     assert PayloadFilter().ground_of(entry) == "Not published"
 
 
+@pytest.mark.everyday
 def test_a_published_forecast_is_private_again_only_if_it_changes(indicator):
     publish(save(indicator))
 
@@ -173,6 +174,7 @@ def test_an_officer_enters_a_forecast_publishes_it_and_replaces_it(indicator):
     assert "from 777 (forecast) to 120" in officers.words(replaced)
 
 
+@pytest.mark.everyday
 def test_an_upgrade_marks_a_figure_for_a_running_period_as_provisional(client, indicator):
     save(indicator, kind="actual")
     save(indicator, 90, period=THIS_YEAR.add_years(-3))

@@ -16,6 +16,7 @@ COMMAND = ["import_indicator", str(INVENTED / "caseload.csv"), "--indicator", "p
 TOTAL = ["--where", "breakdown=All EHC plans"]
 
 
+@pytest.mark.everyday
 def test_the_command_creates_a_public_indicator_and_is_safe_to_run_twice(client, capsys):
     call_command(*COMMAND, *TOTAL, "--title", "EHC plans")
     entries = LedgerEntry.objects.count()
@@ -35,6 +36,7 @@ def test_a_dry_run_changes_nothing(capsys):
     assert not Indicator.objects.exists()
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [

@@ -149,7 +149,6 @@ def test_pages_use_a_fixed_number_of_queries(client):
     assert count_queries() == before
 
 
-@pytest.mark.slow
 def test_the_chart_is_an_svg_without_inline_styles_or_a_png(client):
     indicator, _ = load(row(2023, 10), row(2024, 15, COVENTRY.replace("Coventry", r"$\bad$ <script>")))
 
@@ -163,7 +162,6 @@ def test_the_chart_is_an_svg_without_inline_styles_or_a_png(client):
     assert charts.render_chart(selectors.get_series(indicator), "png").startswith(b"\x89PNG")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("query", "column_pixels"), [("", 330), ("?wide", 630)])
 def test_a_charts_text_has_the_sites_font_and_size(client, query, column_pixels):
     name = 'Coventry style="a\x0b <b>'

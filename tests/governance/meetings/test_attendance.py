@@ -496,6 +496,7 @@ def test_times_past_midnight_are_in_order(send_board, kwargs, code):
         )
 
 
+@pytest.mark.everyday
 @given(begins=st.times(), passed=st.timedeltas(timedelta(), timedelta(hours=24)))
 def test_since_start_matches_elapsed_time(begins, passed):
     """This holds until midnight, or until 06:00 for a meeting that starts at noon or later."""

@@ -94,6 +94,7 @@ def meeting(committee, by):
     return meeting
 
 
+@pytest.mark.everyday
 def test_the_clerk_schedules_corrects_and_postpones(committee, clerk):
     when = {"day": timezone.localdate() + WEEK, "begins": "10:00"}
     page = clerk.post(reverse("governance_admin:meeting-new"), {"body": committee.body.pk} | when | FIRST, follow=True)
@@ -122,6 +123,7 @@ def test_one_detail_can_be_corrected_alone(meeting, by, name):
     assert bool(get_corrected_on(meeting)) == (name in MINUTED_FIELDS)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("delay", [timedelta(hours=1), WEEK])
 def test_postponing_keeps_them(meeting, by, delay):
     later = status.postpone_meeting(meeting=meeting, starts_at=meeting.starts_at + delay, reason="Snow.", by=by)

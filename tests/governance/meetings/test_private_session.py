@@ -121,7 +121,6 @@ def test_urgency_is_public_but_its_reason_is_not(client, committee):
     assert all("Withheld, because the item is private." in text for text in texts)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("write", making.MINUTES_WRITERS)
 def test_earlier_minutes_are_redacted_when_item_becomes_private(write, client, committee, tmp_path):
     meeting = making.item(committee, days_ago=14, held=False).meeting
@@ -230,7 +229,6 @@ def test_actions_and_corrections_inherit_privacy(client, committee, secret):
     assert {f"decision:{correction.pk}", f"meetingaction:{action.pk}"} <= set(visibility.grounds())
 
 
-@pytest.mark.slow
 def test_correcting_a_correction_of_private_decision_needs_private_item(committee, secret):
     make_private(committee, secret)
     correcting = {"kind": Decision.Kind.CORRECTION, "reasons": "A slip."}
@@ -244,7 +242,6 @@ def test_correcting_a_correction_of_private_decision_needs_private_item(committe
     assert making.recording_errors(agenda_item=AgendaItem.objects.get(pk=again.pk), **kwargs) == []
 
 
-@pytest.mark.slow
 def test_discharge_of_condition_from_private_correction_is_private(client, committee, secret):
     """The correction is recorded under a public item."""
     chain.save_with_entry(secret, action="item.named", by=making.BY)
@@ -351,7 +348,6 @@ def test_public_decision_cannot_be_made_private(client, committee, secret, becam
     assert client.get(f"/decisions/{decision.pk}/").status_code == 200
 
 
-@pytest.mark.slow
 def test_public_deferral_stays_public_when_text_returns_in_private(client, committee):
     edition = making.draft(committee)
     making.submit(edition, making.route(committee), committee)
@@ -372,7 +368,6 @@ def test_public_deferral_stays_public_when_text_returns_in_private(client, commi
     assert {f"submission:{deferral.submission_id}", f"implication:{means.pk}"} <= hidden.keys()
 
 
-@pytest.mark.slow
 def test_form_warns_what_stays_public(committee):
     edition = making.draft(committee)
     making.submit(edition, making.route(committee), committee)
@@ -385,7 +380,6 @@ def test_form_warns_what_stays_public(committee):
     assert "earlier public decisions on this document" in CloseItemForm(about=again).intro
 
 
-@pytest.mark.slow
 def test_public_deferral_cannot_be_made_private_later(committee):
     edition = making.draft(committee)
     making.submit(edition, making.route(committee), committee)
@@ -416,7 +410,6 @@ def test_ground_can_be_corrected_after_confirmation(committee, secret):
     assert make_private(committee, secret, exempt_paragraph=5).exempt_paragraph == 5
 
 
-@pytest.mark.slow
 def test_public_summary_appears_on_decision_register_and_meeting_pages(client, committee, secret):
     secret = make_private(committee, secret)
     decision = making.settle(committee, making.record(committee, secret, wording=SECRET, public_wording="It was let."))
@@ -454,7 +447,6 @@ def test_private_decision_requires_public_wording(committee, secret):
     assert any("Write the public summary of item 1" in sentence for sentence in waiting)
 
 
-@pytest.mark.slow
 def test_replaced_decision_redirects_to_replacement(client, committee, secret):
     first = making.record(committee, secret)
     again = making.record(committee, secret, replaces=first)
@@ -487,7 +479,6 @@ def postponed(committee, **listed):
     return first, status.postpone_meeting(meeting=first, starts_at=then, reason="Snow.", by=committee.clerk)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("has_a_text", [False, True])
 def test_privacy_applies_to_the_postponed_agenda_too(client, committee, has_a_text):
     listed = {"title": SECRET}
@@ -550,7 +541,6 @@ def test_signed_scan_cannot_confirm_minutes_that_predate_privacy(write):
     )
 
 
-@pytest.mark.slow
 def test_called_off_agenda_cannot_make_publicly_decided_text_private(committee):
     edition = making.draft(committee)
     first, last = postponed(committee, submission=making.submit(edition, making.route(committee), committee))
@@ -583,7 +573,6 @@ def approve_in_private(board, then):
     return making.settle(board, making.record(board, AgendaItem.objects.get(pk=item.pk)))
 
 
-@pytest.mark.slow
 def test_privacy_carries_over_to_next_body(client, committee, wellbeing):
     decision = approve_in_private(committee, wellbeing)
 
@@ -598,7 +587,6 @@ def test_privacy_carries_over_to_next_body(client, committee, wellbeing):
         paper_actions.publish_papers(meeting=listed.meeting, short_notice_reason="Urgent.", by=wellbeing.clerk)
 
 
-@pytest.mark.slow
 def test_private_edition_is_not_listed_publicly(client, committee, wellbeing, tmp_path):
     edition = approve_in_private(committee, wellbeing).submission.passage.edition
 
@@ -610,7 +598,6 @@ def test_private_edition_is_not_listed_publicly(client, committee, wellbeing, tm
     assert verify.main([str(tmp_path / "chain")]) == 0
 
 
-@pytest.mark.slow
 def test_document_stays_public_alongside_private_edition(client, committee, wellbeing):
     edition = approve_in_private(committee, wellbeing).submission.passage.edition
     open_one = making.draft(committee, "Every child is heard.", slug="2027")
@@ -703,7 +690,6 @@ def test_delegated_decision_on_private_text_requires_ground(committee):
     assert "exemption_ground_required" in refused.value.codes
 
 
-@pytest.mark.slow
 def test_lead_officer_can_make_unscheduled_text_public(client, committee, send_board):
     edition = making.draft(committee, SECRET, titled=SECRET)
     submission = submit_in_private(committee, edition)
@@ -721,7 +707,6 @@ def test_lead_officer_can_make_unscheduled_text_public(client, committee, send_b
     assert error_codes(private_session.validate_make_text_public(edition=edition, by=committee.lead)) == ["not_private"]
 
 
-@pytest.mark.slow
 def test_lead_officer_cannot_make_deferred_text_public(committee):
     """That would also publish the body's reasons, and the item's interests and actions."""
     edition = making.draft(committee, SECRET, titled=SECRET)
@@ -733,7 +718,6 @@ def test_lead_officer_cannot_make_deferred_text_public(committee):
     assert private_session.validate_make_text_public(edition=edition, by=committee.clerk) == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("who", ["its clerk", "the monitoring officer"])
 def test_clerk_or_monitoring_officer_makes_text_public(client, committee, wellbeing, monitoring, who):
     decision = approve_in_private(committee, wellbeing)

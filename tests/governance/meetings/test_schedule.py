@@ -360,7 +360,6 @@ def adjourn_then_record_time(send, submission):
     return attendance.record_item_time(agenda_item=strategy, taken_at=begins, by=send.clerk), onto
 
 
-@pytest.mark.slow
 def test_item_decided_before_adjournment_must_be_removed_from_new_agenda(send_board, submission):
     taken, onto = adjourn_then_record_time(send_board, submission)
     record(send_board, taken)
@@ -373,7 +372,6 @@ def test_item_decided_before_adjournment_must_be_removed_from_new_agenda(send_bo
     assert submission.state == SubmissionState.DECIDED
 
 
-@pytest.mark.slow
 def test_item_deferred_before_adjournment_is_decided_at_new_meeting(send_board, submission):
     taken, onto = adjourn_then_record_time(send_board, submission)
     put_off = record(send_board, taken, Outcome.DEFERRED, wording="Put off to the next meeting.")
@@ -385,7 +383,6 @@ def test_item_deferred_before_adjournment_is_decided_at_new_meeting(send_board, 
         assert record(send_board, onto.agenda.get()).outcome == Outcome.APPROVED
 
 
-@pytest.mark.slow
 def test_deferral_confirmed_after_new_meeting_still_allows_decision(send_board, submission):
     taken, onto = adjourn_then_record_time(send_board, submission)
     put_off = record(send_board, taken, Outcome.DEFERRED, wording="Put off to the next meeting.")

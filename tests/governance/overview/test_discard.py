@@ -67,7 +67,6 @@ def crawl(client, *starts):
     return pages
 
 
-@pytest.mark.slow
 def test_only_the_audit_trail_shows_what_was_discarded(cast, clerk, lead, meeting):
     approval_rounds.submit(cast, approval_rounds.draft(cast))
     edition = begin(cast)

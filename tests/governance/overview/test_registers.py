@@ -26,7 +26,6 @@ __all__ = ["module_data"]  # imported fixtures
 pytestmark = pytest.mark.django_db
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("register", site.get_registers(), ids=lambda register: register.name)
 def test_every_register_lists_filters_and_exports(cast, decision, register):
     making.cabinet()

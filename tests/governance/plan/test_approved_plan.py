@@ -149,7 +149,6 @@ def test_a_new_year_copies_the_unfinished_parts_of_the_last(cast, plan, second):
     assert year.edition.predecessor == plan.year.edition
 
 
-@pytest.mark.slow
 def test_the_current_year_is_preferred_then_the_latest_approved(cast, plan):
     following = next_year(cast, plan)
     assert selectors.current_year(following.starts_on) == plan.year
@@ -196,7 +195,6 @@ def test_a_reminder_leaves_out_a_redacted_title(plan, mailoutbox, django_capture
     assert not any(plan.action.title in email.body for email in mailoutbox)
 
 
-@pytest.mark.slow
 def test_the_public_pages_show_progress_in_words_without_the_owners_name(client, plan):
     report(plan.action, "amber", plan.owner)
 

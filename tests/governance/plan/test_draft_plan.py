@@ -112,6 +112,7 @@ def test_an_exempt_plan_is_withheld_from_the_ledger_export(cast, plan):
     assert {f"planaction:{plan.action.pk}", f"milestone:{plan.milestone.pk}"} <= visibility.grounds().keys()
 
 
+@pytest.mark.everyday
 def test_a_measure_reads_its_indicator_and_suppresses_small_counts_in_public(cast, plan, monkeypatch):
     council = Area("E08000026", "Coventry")
     monkeypatch.setattr("governance.indicators.selectors.get_council", lambda: council)
@@ -130,7 +131,6 @@ def test_a_measure_reads_its_indicator_and_suppresses_small_counts_in_public(cas
     assert (internal.baseline, internal.latest, internal.period) == ("3", "4", "2023")
 
 
-@pytest.mark.slow
 def test_a_draft_is_not_public(client, plan):
     assert "Adulthood" not in officers.text(client.get("/plan/"))
     assert client.get(plan.year.get_absolute_url()).status_code == 404

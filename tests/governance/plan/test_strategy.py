@@ -110,6 +110,7 @@ def test_families_read_the_strategys_title_for_a_matched_priority(client, plan, 
     assert (document.title, document.other_names) == ("Good jobs", "Adulthood")
 
 
+@pytest.mark.everyday
 def test_priorities_that_share_a_section_keep_their_own_titles():
     priorities = [Priority(pk=pk, title=title, strategy_section=JOBS) for pk, title in enumerate(("College", "Work"))]
 
@@ -139,7 +140,6 @@ def test_links_reveal_no_draft(client, cast, plan, link, initial_data):
         assert "Unapproved" not in read(client, url).text
 
 
-@pytest.mark.slow
 def test_a_redacted_strategy_is_not_quoted(client, plan, link, initial_data):
     link(plan.year)
     officer = council_officer(Post.MONITORING_OFFICER)
@@ -150,7 +150,6 @@ def test_a_redacted_strategy_is_not_quoted(client, plan, link, initial_data):
     assert "Good jobs" not in read(client, plan.priority.get_absolute_url()).text
 
 
-@pytest.mark.slow
 def test_a_match_follows_its_title_into_the_next_strategy(client, cast, plan, link):
     link(plan.year)
     headings = [("heading", title) for title in ("Why", "Schools", "Good Jobs", "Money")]
@@ -173,7 +172,6 @@ def test_our_plan_opens_the_chosen_plan_with_the_others_below(client, plan, link
     assert page.find(string="Other current plans").find_next("a")["href"] == plan.year.get_absolute_url()
 
 
-@pytest.mark.slow
 def test_a_match_reaches_a_revision_that_has_already_started(cast, plan, link):
     revised = years.start_revision(year=plan.year, reason="New money.", by=cast.lead)
 
@@ -182,7 +180,6 @@ def test_a_match_reaches_a_revision_that_has_already_started(cast, plan, link):
     assert revised.priorities.get().strategy_section == JOBS
 
 
-@pytest.mark.slow
 def test_next_years_plan_takes_over_the_links_on_its_first_day(client, cast, plan, link):
     link(plan.year, is_main=True)
     progress.add_update(action=plan.action, status="red", text="No staff.", dated=timezone.localdate(), by=plan.owner)
@@ -207,7 +204,6 @@ def test_next_years_plan_takes_over_the_links_on_its_first_day(client, cast, pla
         assert f"Carried over from {plan.year.label}, first due {plan.action.due_text}" in page
 
 
-@pytest.mark.slow
 def test_a_plan_with_its_own_dates_hands_its_links_to_the_next(cast, link, initial_data):
     longer = initial_data["longer"]
     link(longer, is_main=True)

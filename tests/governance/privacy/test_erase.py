@@ -106,7 +106,6 @@ def test_erased_text_leaves_database_and_chain_verifies(monitoring, protection, 
     assert any("erased on" in line and "UK GDPR" in line for line in report.erased)
 
 
-@pytest.mark.slow
 def test_replaced_decision_can_be_erased(monitoring, protection, send_board):
     item = making.item(send_board)
     first = making.record(send_board, item, wording=f"That {OTHER} be placed.")
@@ -121,7 +120,6 @@ def test_replaced_decision_can_be_erased(monitoring, protection, send_board):
     assert integrity.verify().problems == ()
 
 
-@pytest.mark.slow
 def test_repeats_are_erased_in_any_spelling(monitoring, protection, decision):
     """Erasure matches like redaction: across case, spacing, punctuation and markup."""
     meeting = decision.agenda_item.meeting
@@ -255,7 +253,6 @@ def test_file_content_is_deleted(monitoring, protection, send_board, django_capt
     assert integrity.verify().problems == ()
 
 
-@pytest.mark.slow
 def test_withdrawn_snapshot_is_erased_with_drafts_and_revisions(monitoring, protection, send_board):
     edition = making.draft(send_board, OTHER)
     making.submit(edition, making.route(send_board), send_board)
@@ -300,7 +297,6 @@ class TestValidation:
 
         assert erase.request_erasure(subject=decision, by=protection, **ERASURE_DETAILS)
 
-    @pytest.mark.slow
     def test_hold_continues_after_review_date(self, protection, decision):
         meeting = decision.agenda_item.meeting
         day = timezone.localdate() + timedelta(days=9)
@@ -466,7 +462,6 @@ class TestDisposal:
         assert Person.objects.get(pk=seat.person_id).name == ERASED
         assert integrity.verify().problems == ()
 
-    @pytest.mark.slow
     def test_published_name_is_kept_and_job_title_becomes_seat(self, monitoring, protection, send_board):
         dispose.create_default_rules(by=BY)
         over = {"body": send_board.body, "valid_from": LONG_AGO, "valid_to": date(2020, 2, 1), "by": BY}
@@ -500,7 +495,6 @@ class TestDisposal:
         assert not meeting.attendance.exists()
         assert integrity.verify().problems == ()
 
-    @pytest.mark.slow
     def test_withdrawn_edition_is_disposed_of_with_page_and_files(
         self, monitoring, protection, send_board, django_capture_on_commit_callbacks
     ):
@@ -532,7 +526,6 @@ class TestDisposal:
             edition
         ]
 
-    @pytest.mark.slow
     def test_decided_edition_is_retained(self, send_board, wellbeing):
         dispose.create_default_rules(by=BY)
         edition = making.draft(send_board)
@@ -570,7 +563,6 @@ class TestDisposal:
             dispose.request_disposal(rows=[seat], reason="Over.", by=protection)
 
 
-@pytest.mark.slow
 def test_upload_is_deleted_with_its_snapshot(
     send_board, monitoring, protection, client, django_capture_on_commit_callbacks
 ):

@@ -126,7 +126,6 @@ def test_a_redacted_record_is_erased_with_its_copies_and_not_by_its_mentions(mon
         erase.request_name_erasure(names=["Li Wei"], mentions=keys, by=protection, **ERASURE_DETAILS)
 
 
-@pytest.mark.slow
 def test_a_name_is_erased_before_a_footnote_number(monitoring, protection, cast):
     person = registers.save_record(row=Person(name="Nia Nurse"), by=BY)
     approval_rounds.submit(cast, approval_rounds.draft(cast, "We thank Nia Nurse<sup>1</sup> for her help."))
@@ -162,7 +161,6 @@ def test_name_is_erased_from_page_which_can_be_resubmitted(monitoring, protectio
     assert integrity.verify().problems == ()
 
 
-@pytest.mark.slow
 def test_decision_can_be_confirmed_and_corrected_after_name_is_erased(monitoring, protection, cast):
     person = registers.save_record(row=Person(name="Nia Nurse"), by=BY)
     edition = approval_rounds.draft(cast, "Nia Nurse leads. Every child is heard.")
@@ -187,7 +185,6 @@ def test_decision_can_be_confirmed_and_corrected_after_name_is_erased(monitoring
     assert integrity.verify().problems == ()
 
 
-@pytest.mark.slow
 def test_tampering_after_erasure_is_detected(monitoring, protection, cast):
     person = registers.save_record(row=Person(name="Nia Nurse"), by=BY)
     edition = approval_rounds.draft(cast, "Nia Nurse leads. Every child is heard.")

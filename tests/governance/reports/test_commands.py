@@ -107,7 +107,6 @@ def test_the_pack_has_no_exempt_text_and_its_ledger_verifies(send_board, tmp_pat
     assert verify.main([str(tmp_path / "ledger.jsonl")]) == 0
 
 
-@pytest.mark.slow
 def test_the_pack_has_no_withheld_text_and_verifies_with_its_own_script(
     send_board, monitoring, tmp_path, tmp_path_factory
 ):

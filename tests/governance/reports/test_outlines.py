@@ -67,6 +67,7 @@ def test_the_note_leaves_out_what_happened_after_its_date(send_board):
     assert "action plan" not in as_text(briefing_note.build(note, date(2023, 1, 1)))
 
 
+@pytest.mark.everyday
 def test_the_note_redacts_withheld_text(send_board, monitoring):
     edition = past_edition(send_board, Document.Kind.JSNA, "Needs of Sam Jones")
     withhold(subject=edition, part="title", ground=Withholding.Ground.PERSONAL, by=monitoring)
@@ -86,6 +87,7 @@ def test_the_highlight_report_shows_changes_since_the_last_one_and_overdue_actio
     assert "No actions are late." in as_text(highlight.build(first, first.as_at))
 
 
+@pytest.mark.everyday
 def test_the_highlight_report_says_in_one_line_that_nothing_needs_attention(send_board):
     report = save(send_board, BoardReport.Kind.HIGHLIGHT, as_at=date(2025, 1, 31))
 
@@ -101,6 +103,7 @@ def chart():
     return Outline("Report", "Charts", (Image(png.getvalue(), "Plans rose.", "Source: DfE."),))
 
 
+@pytest.mark.everyday
 def test_a_chart_has_alternative_text_in_word_and_html(chart):
     word = WordFile(BytesIO(formats.render(chart, Letterhead(""), "docx")))
 
@@ -108,7 +111,6 @@ def test_a_chart_has_alternative_text_in_word_and_html(chart):
     assert b'alt="Plans rose."' in formats.render(chart, Letterhead(""), "html")
 
 
-@pytest.mark.slow
 def test_a_chart_is_embedded_in_a_pdf(chart):
     if not FORMATS["pdf"].is_available():
         pytest.skip("Pango is not installed.")

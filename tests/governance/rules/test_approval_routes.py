@@ -24,6 +24,7 @@ def stage(*accepts, number=1, effective_after_days=0):
     return Stage(number, 1, "SEND Board", "decide", accepts, 5, effective_after_days)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("accepts", "outcome", "quorum_met", "goes_on"),
     [
@@ -40,6 +41,7 @@ def test_only_accepted_quorate_outcome_advances(accepts, outcome, quorum_met, go
     assert approval_routes.can_advance(stage(*accepts), outcome=outcome, quorum_met=quorum_met) is goes_on
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("quorum_met", [True, None])
 def test_allowed_outcomes_at_stage(quorum_met):
     assert set(approval_routes.allowed_outcomes(stage(Outcome.APPROVED), quorum_met=quorum_met)) == {
@@ -55,6 +57,7 @@ def test_allowed_outcomes_at_stage(quorum_met):
     }
 
 
+@pytest.mark.everyday
 def test_without_a_quorum_only_noting_and_deferring_are_left():
     assert approval_routes.allowed_outcomes(stage(Outcome.APPROVED), quorum_met=False) == [
         Outcome.NOTED,
@@ -62,10 +65,12 @@ def test_without_a_quorum_only_noting_and_deferring_are_left():
     ]
 
 
+@pytest.mark.everyday
 def test_an_item_without_an_edition_takes_any_outcome():
     assert approval_routes.allowed_outcomes(None, quorum_met=True) == list(RESOLVABLE)
 
 
+@pytest.mark.everyday
 def test_last_stage_sets_effective_date():
     stages = [stage(number=2, effective_after_days=5), stage(number=1, effective_after_days=90)]
 

@@ -10,6 +10,8 @@ from hypothesis import strategies as st
 from governance.rules.dates import ENGLAND
 from governance.rules.notice_periods import LONDON, call_in_window, response_due
 
+pytestmark = pytest.mark.everyday
+
 moments = st.datetimes(
     datetime.fromisoformat("2019-01-01"), datetime.fromisoformat("2035-12-01"), timezones=st.just(UTC)
 )

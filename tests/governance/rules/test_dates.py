@@ -8,6 +8,8 @@ from hypothesis import strategies as st
 
 from governance.rules.dates import ENGLAND, EVERY_DAY, WorkingDays, is_bank_holiday
 
+pytestmark = pytest.mark.everyday
+
 # Month and day, from GOV.UK.
 BANK_HOLIDAYS = {
     2019: "01-01 04-19 04-22 05-06 05-27 08-26 12-25 12-26",

@@ -10,6 +10,8 @@ from governance.rules.dates import ENGLAND, EVERY_DAY
 from governance.rules.notice_periods import LONDON, ClearDays, Publicity, validate_key_decision_notice
 from signpost.errors import error_codes
 
+pytestmark = pytest.mark.everyday
+
 CLOSING = time(16, 30)
 moments = st.datetimes(
     datetime.fromisoformat("2019-01-01"), datetime.fromisoformat("2035-12-01"), timezones=st.just(LONDON)

@@ -41,6 +41,7 @@ def quorum_for(
     )
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("seats", "met", "expected"),
     [
@@ -60,10 +61,12 @@ def test_a_quorum_counts_members_and_seats(seats, met, expected):
     assert (result.present, result.members, result.required) == (len(seats), 4, 3)
 
 
+@pytest.mark.everyday
 def test_rule_is_described():
     assert "The quorum is 3, including at least 1 councillor and 1 NHS representative." in quorum_for([]).sentences
 
 
+@pytest.mark.everyday
 def test_seat_shortfall_is_described():
     rule = {"at_least": 2, "among_them": [{"seat": Seat.COUNCILLOR, "at_least": 2}]}
 
@@ -73,6 +76,7 @@ def test_seat_shortfall_is_described():
     assert "Only 1 councillor was present, and 2 were needed." in result.sentences
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("arrived", "left", "taken_at", "counts"),
     [
@@ -95,6 +99,7 @@ def test_only_members_present_for_item_count(arrived, left, taken_at, counts):
     assert result.met is counts
 
 
+@pytest.mark.everyday
 def test_a_member_who_left_for_an_interest_does_not_count():
     result = quorum_for([*presences(Seat.COUNCILLOR, Seat.NHS), Presence(7, Seat.SCHOOL, left_for_item=True)])
 
@@ -102,6 +107,7 @@ def test_a_member_who_left_for_an_interest_does_not_count():
     assert "One member declared an interest and left the room for this item." in result.sentences
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(("in_the_room_only", "met"), [(True, False), (False, True)])
 def test_members_online_count_at_a_partnership_and_not_at_a_council_committee(in_the_room_only, met):
     result = quorum_for(
@@ -114,6 +120,7 @@ def test_members_online_count_at_a_partnership_and_not_at_a_council_committee(in
     assert (sentence in result.sentences) is in_the_room_only
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("in_the_room_only", [True, False])
 def test_online_member_and_substitute_count_once(in_the_room_only):
     ill, deputy = Presence(1, Seat.NHS, (AttendancePeriod(online=True),)), Presence(2, Seat.NHS, stands_for=1)
@@ -125,6 +132,7 @@ def test_online_member_and_substitute_count_once(in_the_room_only):
     assert any("as a substitute" in sentence for sentence in result.sentences) is in_the_room_only
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("setting", "expected"),
     [
@@ -140,6 +148,7 @@ def test_no_rule_gives_unknown_result(setting, expected):
     assert expected in result.sentences
 
 
+@pytest.mark.everyday
 def test_a_person_in_two_seats_counts_once_and_fills_both():
     twice = [Presence(1, Seat.COUNCILLOR), Presence(1, Seat.NHS), Presence(2, Seat.SCHOOL)]
 
@@ -159,6 +168,7 @@ people = st.builds(
 )
 
 
+@pytest.mark.everyday
 @given(st.lists(people, max_size=8), people, st.none() | st.times(), st.booleans())
 def test_one_more_member_without_an_interest_never_breaks_a_quorum(present, another, taken_at, in_the_room_only):
     before = quorum_for(present, taken_at=taken_at, in_the_room_only=in_the_room_only)
@@ -168,6 +178,7 @@ def test_one_more_member_without_an_interest_never_breaks_a_quorum(present, anot
     assert after.met or not before.met
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("rule", "is_well_formed"),
     [

@@ -87,6 +87,7 @@ def test_override_lets_recorder_confirm(send_board):
     assert confirm.confirm_decision(decision=decision, by=send_board.clerk)
 
 
+@pytest.mark.everyday
 def test_override_is_shown_on_decision_and_in_register(send_board, written_by_the_clerk):
     override = grant_override(send_board, written_by_the_clerk)
     result = follow_up.for_decision(record(send_board, written_by_the_clerk))

@@ -86,6 +86,7 @@ def test_draft_minutes_and_action_sheet_agree(send_board, item, action, written,
     assert (last.why, last.changes[0].before) == ("Misheard.", WRONG)
 
 
+@pytest.mark.everyday
 def test_approved_minutes_keep_their_text_until_it_is_redacted(send_board, item, action, approved, monitoring):
     correct(action, send_board.clerk)
     assert WRONG in print_minutes(item)

@@ -133,6 +133,7 @@ def test_a_date_to_report_back_is_validated(committee, recommendation, outcome, 
         )
 
 
+@pytest.mark.everyday
 def test_the_minutes_give_only_the_answers_given_in_the_room(committee, item):
     ask_question(item, committee.clerk, due_on=None, response="Twelve weeks.")
     written = ask_question(item, committee.clerk, text="What does it cost?")
@@ -224,6 +225,7 @@ def test_making_an_item_exempt_asks_the_clerk_about_its_public_supplement(commit
     assert paper.sources.get().flagged_on
 
 
+@pytest.mark.everyday
 def test_responses_can_be_issued_again_after_their_supplement_is_taken_down(committee, recommendation):
     paper = add_supplement(committee, recommendation)
     meeting = papers.publish_papers(meeting=paper.meeting, by=committee.clerk)

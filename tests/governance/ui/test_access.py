@@ -172,7 +172,6 @@ def _arguments(pattern: URLPattern, numbers: dict[str, int], terms: int) -> dict
     return {"pk": numbers[pattern.name.partition("-")[0]]} if pattern.pattern.converters else {}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("role", ["Editor", "Administrator", "Board member", "Action owner", "Responder"])
 def test_roles_without_governance_access_are_denied(admin_url_map, role):
     client, before = accounts.signed_in(role), officers.entries()
@@ -195,7 +194,6 @@ def test_anonymous_user_is_redirected_to_login(client, admin_url_map):
         assert "/account/login/" in response.url, name
 
 
-@pytest.mark.slow
 def test_the_auditor_reads_every_screen(admin_url_map):
     client = accounts.signed_in("Auditor")
     writes_only = (
@@ -227,7 +225,6 @@ def test_the_auditor_reads_every_screen(admin_url_map):
             assert b"".join(response.streaming_content)
 
 
-@pytest.mark.slow
 def test_the_auditor_changes_nothing(admin_url_map):
     client, before = accounts.signed_in("Auditor"), officers.entries()
 
@@ -266,7 +263,6 @@ def test_registers_have_no_delete_view_and_decisions_no_form(admin_url_map):
     assert editable == {"routes_admin", "route_stages_admin"}
 
 
-@pytest.mark.slow
 def test_clerk_cannot_change_another_board(admin_url_map):
     stranger = making.board("Schools Forum").clerk
     stranger.user.groups.add(Group.objects.get(name="Governance officer"))
@@ -298,7 +294,6 @@ def own_body_ids(model) -> list[int]:
     return [each.pk for each in Body.objects.filter(name="Schools Forum")] if model is Body else []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "query", ["body=x", "outcome=x", "nobody=1", "decided_on_from=x", "p=999", "ordering=9", "q=%00"]
 )
@@ -310,7 +305,6 @@ def test_register_handles_bad_query_strings(query):
     assert response.status_code == 200
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "query", ["kind=x", "since=x", "until=0000-00-00", "p=x", "p=-1", "since=9999-12-31&until=9999-12-31", "kind=%00"]
 )

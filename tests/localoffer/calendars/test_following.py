@@ -231,6 +231,7 @@ def test_only_a_change_adds_a_version_and_imports_still_need_approval(swimming, 
     assert get_manually_edited_fields(Schedule, "service_id", [swimming.pk], whole=True)[swimming.pk]
 
 
+@pytest.mark.everyday
 def test_a_persons_price_and_cancellation_outlast_the_night(swimming, feed, editor, provider, server, run_night):
     submit(editor, reverse("service:edit", args=[swimming.pk]), **{"schedules-0-price": "4"})
     dates_page = url_for("provider-dates", swimming.slug)

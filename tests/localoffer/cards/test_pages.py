@@ -161,6 +161,7 @@ def test_a_place_added_for_a_day_keeps_that_day(client, address):
     assert "no longer listed for this day" in text(get_card(client, "Clock Museum", MY_LIST))
 
 
+@pytest.mark.everyday
 def test_a_place_with_unknown_hours_keeps_its_day_too(client):
     add_museum(at("CV6 1AA", 52.4, -1.5))
     press_button(client, "add", get_card(client, "Clock Museum", PLACES, day="saturday").button["value"])
@@ -196,6 +197,7 @@ def test_a_cancelled_session_says_only_that():
     assert (card.is_cancelled, card.tags, card.list_id) == (True, (Tag("Cancelled", "red"),), "")
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("values", "expected"),
     [

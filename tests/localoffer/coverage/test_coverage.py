@@ -23,6 +23,7 @@ def create_listing_for(code: str) -> Service:
 # The rule
 
 
+@pytest.mark.everyday
 @given(SOME, SOME, SOME, SOME)
 def test_one_of_each_kind_is_enough_whatever_number_is_stored(
     listings: int, guides: int, wanted: int, wanted_guides: int
@@ -32,6 +33,7 @@ def test_one_of_each_kind_is_enough_whatever_number_is_stored(
     assert (status == CoverageStatus.COVERED) == (listings >= min(wanted, 1) and guides >= min(wanted_guides, 1))
 
 
+@pytest.mark.everyday
 def test_some_is_thin_and_none_is_missing() -> None:
     assert get_coverage_status(listings=1, guides=0, listings_needed=1, guides_needed=1) == CoverageStatus.THIN
     assert get_coverage_status(listings=0, guides=1, listings_needed=2, guides_needed=0) == CoverageStatus.THIN
@@ -59,6 +61,7 @@ def test_set_up_does_not_overwrite_changes() -> None:
     assert not CoverageRow.objects.filter(code="LO01").exists()
 
 
+@pytest.mark.everyday
 def test_unverified_rows_have_no_legal_reference() -> None:
     unread = {"LO14", "LO15", "LO16", "LO17", "LO28", "LO29", *(f"LO{number}" for number in range(32, 38)), "LO47"}
     with (DATA / "coverage.csv").open(encoding="utf-8", newline="") as file:
@@ -98,7 +101,6 @@ def test_a_listing_that_names_a_code_twice_counts_once() -> None:
     assert len(get_checklist_line("LO44").listings) == 1
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("directory")
 def test_query_count_is_constant() -> None:
     def queries() -> int:

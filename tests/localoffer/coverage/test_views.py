@@ -51,7 +51,6 @@ def test_unverified_reference_is_not_shown(client: Client) -> None:
     assert "The law says we must" in text(soup.select_one("#LO47"))
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("council")
 def test_page_paraphrases_the_law_and_shows_the_verification_date(client: Client) -> None:
     CoverageRow.objects.filter(code="LO02").update(verified_on=date(2026, 3, 9))
@@ -84,7 +83,6 @@ def test_editor_sees_gaps_and_edits_a_requirement(editor: Client) -> None:
     assert row.history.count() == 2
 
 
-@pytest.mark.slow
 def test_listing_form_rejects_unknown_row_codes(editor: Client) -> None:
     service = Service.objects.get(slug="saturday-swimming")
     url = f"/admin/service/edit/{quote(service.pk)}/"
@@ -99,7 +97,6 @@ def test_listing_form_rejects_unknown_row_codes(editor: Client) -> None:
     assert service.statutory == ["LO32", "LO44"]
 
 
-@pytest.mark.slow
 def test_a_listing_keeps_a_code_that_came_with_its_feed(editor: Client) -> None:
     service = Service.objects.get(slug="saturday-swimming")
     Service.objects.filter(pk=service.pk).update(statutory=["SEND 7"])
@@ -111,7 +108,6 @@ def test_a_listing_keeps_a_code_that_came_with_its_feed(editor: Client) -> None:
     assert (service.fees, service.statutory) == ("Ask about bursaries", ["SEND 7"])
 
 
-@pytest.mark.slow
 def test_row_code_cannot_be_changed(editor: Client) -> None:
     row = CoverageRow.objects.get(code="LO44")
     url = f"/admin/coverage/edit/{row.pk}/"
@@ -122,6 +118,7 @@ def test_row_code_cannot_be_changed(editor: Client) -> None:
     assert (row.code, row.plain_words) == ("LO44", "Fun")
 
 
+@pytest.mark.everyday
 def test_dashboard_counts_missing_rows(editor: Client) -> None:
     missing = len(get_checklist().of(CoverageStatus.MISSING))
     finish_list(editor)

@@ -87,6 +87,7 @@ def test_an_invalid_form_shows_calm_help(client, text, help_selector):
     assert not page.select(ALARM)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(("text", "reason"), [(POSSIBLE, "weak sign"), (ROMANIAN, "in English")])
 def test_a_flagged_comment_is_chased_until_it_is_read(moderator, text, reason, django_capture_on_commit_callbacks):
     with django_capture_on_commit_callbacks(execute=True):
@@ -138,6 +139,7 @@ def test_only_a_moderator_refers_an_alert_and_only_once(client, moderator, djang
     assert ModelLogEntry.objects.get(action="localoffer.safeguarding_alert.refer").user == moderator
 
 
+@pytest.mark.everyday
 def test_a_referral_by_staff_can_be_undone_but_an_emergency_stays_urgent(moderator, django_capture_on_commit_callbacks):
     staff = client_for(moderator)
     for text in (POSSIBLE, EMERGENCY):
@@ -233,6 +235,7 @@ def test_a_flagged_comment_withdrawn_unread_is_kept_until_a_moderator_reads_it(
     assert (flagged.state, flagged.words) == (CommentState.WITHDRAWN, "")
 
 
+@pytest.mark.everyday
 def test_a_flagged_comment_withdrawn_after_it_was_read_is_erased(moderator):
     flagged = create_comment(POSSIBLE)
     actions.acknowledge(comment=flagged, by=moderator)

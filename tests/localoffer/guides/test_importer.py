@@ -103,7 +103,6 @@ def test_changed_file_publishes_new_revision(tmp_path: Path) -> None:
     assert not guide.has_unpublished_changes
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("field", "old", "new"),
     [

@@ -98,6 +98,7 @@ def test_index_groups_guides_by_topic(client):
     assert shelves == {"Health and therapies": ["Sleep"], "Things to do": ["Apply for a swimming badge"]}
 
 
+@pytest.mark.everyday
 def test_unpublished_guide_is_not_listed(client):
     GuidePage.objects.get(slug="sleep").unpublish()
 
@@ -115,6 +116,7 @@ def test_topic_index_counts_match_search_results(client):
         assert f"{count} result" in text(page(client, entry.a["href"]).h1)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("name", "youngest", "oldest"), [("0 to 4", 0, 2), ("5 to 10", 9, 12), ("11 to 15", 14, 18), ("16 to 25", 19, None)]
 )

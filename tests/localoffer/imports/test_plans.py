@@ -491,7 +491,6 @@ def test_locally_corrected_address_is_hidden(editor: User) -> None:
     assert (corrected.address_1, corrected.mask_exact_address) == ("1 Quiet Road", True)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("ours", [{"location_type": "postal"}, {"postal_code": "CV6 1AB"}])
 def test_postal_or_corrected_home_address_is_hidden(editor: User, ours: dict[str, str]) -> None:
     import_services([a_service(service_at_locations=home())], source="feed")
@@ -506,7 +505,6 @@ def test_postal_or_corrected_home_address_is_hidden(editor: User, ours: dict[str
     assert service.places.get().location.mask_exact_address
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("other", [{"location_type": "virtual"}, {"name": "Fern Hall", "postal_code": "CV2 1AB"}])
 def test_corrected_home_is_hidden_but_other_venue_is_not(editor: User, other: dict[str, str]) -> None:
     import_services([a_service(service_at_locations=home())], source="feed")
@@ -521,7 +519,6 @@ def test_corrected_home_is_hidden_but_other_venue_is_not(editor: User, other: di
     assert [at.location.postal_code for at in secret] == ["CV6 1AB"]
 
 
-@pytest.mark.slow
 def test_new_home_is_hidden_when_source_hides_the_old_one(editor: User) -> None:
     import_services([a_service(service_at_locations=home())], source="feed")
     service = Service.objects.get()
@@ -535,7 +532,6 @@ def test_new_home_is_hidden_when_source_hides_the_old_one(editor: User) -> None:
     assert service.places.get().location.mask_exact_address
 
 
-@pytest.mark.slow
 def test_hall_in_another_district_stays_public(editor: User) -> None:
     website = {"url": "https://sunbeams.example.org/"}
     hall = at_a_place(name="Fern Hall", addresses=[{"address_1": "2 Fern Street", "postal_code": "CV2 1AB"}])
@@ -547,7 +543,6 @@ def test_hall_in_another_district_stays_public(editor: User) -> None:
     assert not Location.objects.secret().filter(name="Fern Hall").exists()
 
 
-@pytest.mark.slow
 def test_address_made_public_locally_stays_public_until_source_changes(editor: User) -> None:
     hidden = confidential(home())
     import_services([a_service(fees="£3", service_at_locations=hidden)], source="feed")
@@ -565,7 +560,6 @@ def test_address_made_public_locally_stays_public_until_source_changes(editor: U
     assert service.places.get().location.mask_exact_address
 
 
-@pytest.mark.slow
 def test_shared_hall_stays_public_for_other_organisations(
     editor: User,
 ) -> None:
@@ -583,7 +577,6 @@ def test_shared_hall_stays_public_for_other_organisations(
     assert not chess.places.get().location.mask_exact_address
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("source_postcode", ["CV6", ""])
 def test_hall_that_source_lists_publicly_stays_public(editor: User, source_postcode: str) -> None:
     import_services([a_service(service_at_locations=home("Hall"))], source="feed")
@@ -684,7 +677,6 @@ def test_relisting_restores_temporarily_closed_status(editor: User) -> None:
     assert Service.objects.get(name="Goes").status == Status.TEMPORARILY_CLOSED
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("said_so_before", [False, True])
 def test_relisting_applies_a_new_closure(editor: User, said_so_before: bool) -> None:
     open_now, closed = a_service("Goes"), a_service("Goes", status="temporarily closed")
@@ -778,7 +770,6 @@ def test_undo_skips_listings_edited_since(editor: User, what: str) -> None:
     assert (skipped.name, skipped.reason) == ("Saturday Sunbeams", "It has been edited since the import.")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("since", ["corrected", "confirmed", "answered anew"])
 def test_undo_skips_access_facts_changed_since(editor: User, since: str) -> None:
     at = at_a_place(accessibility=[{"id": str(uuid5(NAMESPACE_URL, "hoist")), "description": "A hoist"}])
@@ -861,7 +852,6 @@ def test_undo_keeps_listing_with_confirmed_venue(editor: User) -> None:
     assert Service.objects.exists()
 
 
-@pytest.mark.slow
 def test_undo_resolves_terms_merged_since(editor: User) -> None:
     old, other, now = Term.objects.of("need")[:3]
     about = [{"taxonomy_term": {"name": term.name, "taxonomy": "SEND needs"}} for term in (old, other)]
@@ -874,7 +864,6 @@ def test_undo_resolves_terms_merged_since(editor: User) -> None:
     assert [link.term for link in Service.objects.get().terms.all()] == [now]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("merged", "into"), [(0, 3), (1, 3), (0, 1), (1, 0), (1, 2)])
 def test_term_merge_does_not_block_undo(editor: User, merged: int, into: int) -> None:
     terms = Term.objects.of("need")[:4]
@@ -891,7 +880,6 @@ def test_term_merge_does_not_block_undo(editor: User, merged: int, into: int) ->
     assert [link.term for link in listing.terms.all()] == [Term.everything.get(pk=terms[0].pk).current]
 
 
-@pytest.mark.slow
 def test_undo_can_be_retried_after_later_import_is_undone(editor: User) -> None:
     first = apply_rows([a_service(fees="£3")], editor)
     second = apply_rows([a_service(fees="£4")], editor)
@@ -983,7 +971,6 @@ def test_confirmed_access_facts_are_guarded(editor: User) -> None:
     assert Location.objects.get().accessibility.get().answer == "yes"
 
 
-@pytest.mark.slow
 def test_undo_loads_text_to_redact_once_per_transaction(editor: User) -> None:
     """Once for each transaction, not for each listing: the text may change between two transactions."""
 

@@ -37,6 +37,7 @@ def outpost_csv(request: pytest.FixtureRequest) -> Path:
     return find_published(f"outpost/{request.param}")
 
 
+@pytest.mark.everyday
 def test_outpost_csv_is_imported_with_continuation_rows(directory: None, outpost_csv: Path) -> None:
     output, _ = run("import_services", outpost_csv)
 
@@ -58,6 +59,7 @@ def test_outpost_csv_import_is_idempotent(directory: None, outpost_csv: Path) ->
     assert (output[-1], code) == ("0 added, 0 changed, 2 unchanged, 0 gone, 0 refused", 0)
 
 
+@pytest.mark.everyday
 def test_recognised_headings_are_mapped_automatically(tmp_path: Path, directory: None) -> None:
     text = (
         "Service name,Provider,Post code,Address,Telephone,Age range,Day,Start time,End time,Category,Price,Colour\n"
@@ -181,6 +183,7 @@ def test_day_formats(tmp_path: Path, cell: str, when: tuple[str, str, str]) -> N
     assert (schedule.freq, schedule.byday, schedule.description) == when
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("named", ["Quentin Quokka", "Quentin Quokka, Happy Club", "Quentin Quokka at the office"])
 def test_named_contact_without_phone_is_private(client: Client, tmp_path: Path, named: str) -> None:
     run("import_services", write_csv(tmp_path / "clubs.csv", f'Name,Contact name\nSunbeams,"{named}"\n'))
@@ -245,7 +248,6 @@ def test_time_formats(tmp_path: Path, opens: str, closes: str, hours: tuple[Any,
     assert (schedule.time_check["guesses"][0]["byday"] if schedule.is_unsure else schedule.byday) == "SA"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("column", ["Opening hours", "Session times", "Start time"])
 @pytest.mark.parametrize(
     ("written", "hours"),
@@ -299,6 +301,7 @@ def test_invalid_row_is_reported_by_its_own_id(tmp_path: Path) -> None:
     assert output[:2] == ["refused A7: name: is missing", "refused row 4: name: is missing"]
 
 
+@pytest.mark.everyday
 def test_row_numbers_match_the_spreadsheet(tmp_path: Path) -> None:
     lines = ["Clubs of 2026,,", ",,", "Name,Postcode,Cost", "Sunbeams,CV1 1AA,£3", ",,£4", ",,", "Sunbeams,CV1 1AA,£5"]
 
@@ -442,6 +445,7 @@ def version_1(**values: Any) -> dict[str, Any]:
     }
 
 
+@pytest.mark.everyday
 def test_version_1_service_is_imported(directory: None) -> None:
     assert import_services([version_1()], source="feed").added == 1
 
@@ -462,6 +466,7 @@ def test_version_1_service_is_imported(directory: None) -> None:
     assert place.schedules.get().byday == "MO"
 
 
+@pytest.mark.everyday
 def test_version_1_envelope_is_read(tmp_path: Path) -> None:
     page = {"totalElements": 1, "number": 1, "first": True, "last": True, "content": [version_1()]}
     (tmp_path / "feed.json").write_text(json.dumps(page))

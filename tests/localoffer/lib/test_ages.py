@@ -2,6 +2,8 @@ import pytest
 
 from localoffer.lib.values.ages import AgeRange, parse_age, parse_age_range
 
+pytestmark = pytest.mark.everyday
+
 
 @pytest.mark.parametrize(
     ("text", "minimum", "maximum"),

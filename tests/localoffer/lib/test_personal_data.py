@@ -4,6 +4,8 @@ import pytest
 
 from localoffer.lib.personal_data import find_personal_data
 
+pytestmark = pytest.mark.everyday
+
 
 @pytest.mark.parametrize(
     "text",

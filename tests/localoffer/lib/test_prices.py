@@ -2,6 +2,8 @@ import pytest
 
 from localoffer.lib.values.prices import parse_price
 
+pytestmark = pytest.mark.everyday
+
 
 @pytest.mark.parametrize(
     ("text", "pounds"),

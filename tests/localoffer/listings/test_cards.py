@@ -6,6 +6,8 @@ from localoffer.listings.presenters.text import opening_sentences
 from localoffer.listings.presenters.waits import WaitText
 from localoffer.models.services.availability import Availability
 
+pytestmark = pytest.mark.everyday
+
 
 @pytest.mark.parametrize(
     ("is_open", "weeks", "expected"),

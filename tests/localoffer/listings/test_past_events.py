@@ -119,7 +119,6 @@ def test_an_event_without_a_last_day_is_not_over(settings) -> None:
     assert len(list(service_documents())) == 3
 
 
-@pytest.mark.slow
 def test_past_events_are_excluded_from_the_forecast_and_quota(settings) -> None:
     for number in range(300):
         Schedule.objects.create(service=create_event(name=f"Fair {number}"), valid_from=DAY, valid_to=DAY)

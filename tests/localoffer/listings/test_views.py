@@ -539,7 +539,6 @@ def test_empty_fields_have_no_label(client):
     assert "Who runs it" in folds(page(client, url))
 
 
-@pytest.mark.slow
 def test_query_count_is_bounded_with_extra_details(client, django_assert_max_num_queries):
     places = [at("CV6 1AA", 52.4 + number / 100, -1.5, f"Hall {number}") for number in range(30)]
     for number, place in enumerate(places):

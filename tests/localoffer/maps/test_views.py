@@ -63,6 +63,7 @@ def test_venues_that_share_a_postcode_keep_their_own_names(client):
     }
 
 
+@pytest.mark.everyday
 def test_confidential_venue_is_on_no_map(client):
     urls = (SEARCH_MAP, WHATS_ON_MAP, listing_map("Saturday swimming"))
     assert all("52.428" in client.get(url).text for url in urls)

@@ -183,7 +183,6 @@ def test_modified_after_includes_changes_to_related_rows(client):
     assert minimal == {"id": str(listing.pk), "modified_date": changed, "last_modified": changed}
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("feed")
 def test_modified_after_includes_newly_masked_sibling_listings(client):
     listing = Service.objects.get(name="Saturday swimming")
@@ -254,7 +253,6 @@ def test_page_past_the_end_is_empty_with_correct_totals(client):
     }  # fmt: skip
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("feed")
 @pytest.mark.parametrize(
     "path", ["", "/", "/services", "/services?format=ndjson", "/taxonomies", "/openapi.json", "/send.schema.json"]
@@ -285,6 +283,7 @@ def test_change_invalidates_etag(client, form):
     assert "Fair day" not in second.getvalue().decode()
 
 
+@pytest.mark.everyday
 def test_api_is_read_only(client, directory):
     preflight = client.options(f"{FEED}/services", headers={"access-control-request-method": "GET"})
 
@@ -300,6 +299,7 @@ def test_unknown_url_points_to_openapi_description(client, directory):
         assert "openapi.json" in get(client, path, status=404)["error"]
 
 
+@pytest.mark.everyday
 @pytest.mark.usefixtures("feed")
 def test_terms_are_a_tree(client):
     tops = get(client, "/taxonomy_terms", taxonomy_id=str(taxonomy_id("need")), top_only="true")["contents"]

@@ -3,7 +3,6 @@
 import re
 from uuid import uuid5
 
-import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
@@ -56,7 +55,6 @@ def test_confidential_address_is_not_exposed(client, directory):
     assert names(client, postcode="CV6 1AA", proximity=100_000) == set()
 
 
-@pytest.mark.slow
 def test_query_count_is_constant(client, directory):
     def queries(count):
         rows = [

@@ -43,7 +43,6 @@ def whole_feed(django_db_setup, demonstration_template, django_db_blocker):
         return lists, details, Service.objects.published().count()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("kind", KINDS)
 def test_every_list_and_detail_matches_the_standards_schema(whole_feed, kind):
     lists, details, _ = whole_feed
@@ -51,7 +50,6 @@ def test_every_list_and_detail_matches_the_standards_schema(whole_feed, kind):
     assert [problem for value in (*lists[kind], *details[kind]) for problem in schema_errors(KINDS[kind], value)] == []
 
 
-@pytest.mark.slow
 def test_every_list_and_detail_is_complete_and_linked(whole_feed):
     lists, details, published = whole_feed
 
@@ -97,7 +95,6 @@ def _extra_problems(kind, value):
         yield f"something missing in {value['id']}"
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("demonstration")
 @pytest.mark.parametrize("kind", KINDS)
 def test_page_envelopes_are_accurate(client, kind):
@@ -129,7 +126,6 @@ def test_summary_list_leaves_out_the_details(client):
         assert not {"schedules", "service_at_locations", "attributes"} & service.keys()
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("demonstration")
 def test_send_conforms_to_published_schema(client):
     url = get(client)["send"]["schema_url"]
@@ -144,7 +140,6 @@ def test_send_conforms_to_published_schema(client):
     assert list(check.iter_errors({"service_at_locations": [{"location": {"send": {"unheard": 1}}}]}))
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("demonstration")
 def test_root_links_to_openapi_for_every_path(client):
     about = get(client, "/")
@@ -157,7 +152,6 @@ def test_root_links_to_openapi_for_every_path(client):
     assert {"taxonomy_term_id", "modified_after", "minimal", "day", "organization_id"} <= named
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("demonstration")
 def test_demo_data_is_marked(client):
     marks = [get(client, path)["demonstration"] for path in ("", "/services", "/taxonomies")]
@@ -168,7 +162,6 @@ def test_demo_data_is_marked(client):
     assert all(json.loads(line)["demonstration"] == marks[0] for line in lines)
 
 
-@pytest.mark.slow
 def test_feed_round_trips_through_an_empty_site(client, demonstration, empty_site_template, django_db_blocker):
     exported, output = get_all_items(client, "/services", per_page=100), []
 

@@ -20,6 +20,7 @@ def get_task(title):
     return task
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(("unchecked", "total", "is_neglected"), SHARES)
 def test_unchecked_listings(unchecked, total, is_neglected):
     for number in range(total):

@@ -111,6 +111,7 @@ def test_the_form_has_one_type_and_the_editor_can_correct_a_time(editor):
     assert get_stored(listing)[:2] == ("service", False)
 
 
+@pytest.mark.everyday
 def test_a_bulk_change_is_filtered_and_undone(editor, admin_user):
     listing = Service.objects.create(name="Tumbles", kind=Kind.CHILDCARE)
     plan = set_field(service_ids=[listing.pk], name="kind", value="place", by=admin_user)
@@ -122,6 +123,7 @@ def test_a_bulk_change_is_filtered_and_undone(editor, admin_user):
     assert get_stored(listing) == ("childcare", None, [])
 
 
+@pytest.mark.everyday
 def test_the_spreadsheet_takes_the_type(admin_user):
     listing = Service.objects.create(name="Tumbles")
     row = dict(zip(*export_rows(Service.objects.all()), strict=True))
@@ -138,6 +140,7 @@ def test_the_spreadsheet_takes_the_type(admin_user):
     assert dict(zip(*export_rows(Service.objects.all()), strict=True))["Kind"] == "Place to go"
 
 
+@pytest.mark.everyday
 def test_check_times_stores_that_a_parks_times_are_opening_hours(editor):
     import_sheet("Abbey Park,Activity,Daily 7am-dusk,CV6 1AA")
     url = reverse("check_times:question", args=[Schedule.objects.get().pk])
@@ -147,6 +150,7 @@ def test_check_times_stores_that_a_parks_times_are_opening_hours(editor):
     assert get_start_hours() == set()
 
 
+@pytest.mark.everyday
 def test_an_imported_place_has_a_topic_and_may_be_suggested_as_indoors():
     indoors = ["Transport Museum", "Central Library", "Colliery Pool"]
     others = ["Abbey Park", "Sunny Lido", "Open Air Museum", "Outdoor Pool", "Zebedee Club"]

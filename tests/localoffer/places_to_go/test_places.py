@@ -138,6 +138,7 @@ def test_the_upgrade_stores_release_5s_guess():
         assert {row.name for row in rows.filter(is_place_to_go=True)} == {"Jump Zone", "Orchard Retail Park"}
 
 
+@pytest.mark.everyday
 def test_step_free_places_come_nearest_first_then_those_to_check(client, sheet):
     cards = get_cards(client, near="CV6 1AA", access="step_free")
     assert list(cards) == ["Tumbles", "Abbey Park", "Colliery Pool"]
@@ -171,6 +172,7 @@ def test_an_editors_answer_wins_and_survives_an_import(client, editor, sheet):
     assert "Play together" in cards["Museum Lego Club"]
 
 
+@pytest.mark.everyday
 def test_a_confidential_venue_is_masked(client, sheet):
     Location.objects.filter(postal_code="CV3 2NQ").update(mask_exact_address=True, name="Rose Cottage")
     Service.objects.filter(name="Abbey Park").update(alert="Come to CV3 2NQ.")

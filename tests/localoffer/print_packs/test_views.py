@@ -48,7 +48,6 @@ def test_a_pack_can_be_about_one_topic() -> None:
     assert "Benefits advice" not in names(topic="things-to-do")
 
 
-@pytest.mark.slow
 def test_a_long_pack_is_printed_in_parts_that_hold_every_listing(client: Client) -> None:
     import_services([a_service(f"Club {number:03}") for number in range(70)], source="pack")
 
@@ -64,6 +63,7 @@ def test_a_long_pack_is_printed_in_parts_that_hold_every_listing(client: Client)
     assert page(client, parts[1]["href"]).main.select_one("section p.govuk-body-l") is not None
 
 
+@pytest.mark.everyday
 def test_large_print_pack_hides_confidential_addresses(client: Client) -> None:
     assert "listings, as of" not in text(page(client, PRINT).main)
     Location.objects.filter(name="Quill Pool").update(mask_exact_address=True)
@@ -78,6 +78,7 @@ def test_invalid_age_shows_an_error(client: Client) -> None:
     assert "Enter an age from 0 to 25." in text(page(client, "/local-offer/print/", age="99").main)
 
 
+@pytest.mark.everyday
 def test_a_request_waits_until_it_is_sent_and_the_address_is_erased(editor: Client) -> None:
     add = reverse("paper:add")
     values = form_of(editor, add) | {"words": "Clubs for a boy of 9", "age": "9", "send_to": "1 Example Street"}

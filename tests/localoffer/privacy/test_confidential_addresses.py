@@ -233,7 +233,6 @@ def test_claim_rejection_email_is_masked(harbour: Service, django_capture_on_com
     assert not SECRETS.search(f"{sent.subject} {sent.body}")
 
 
-@pytest.mark.slow
 def test_revealing_slug_is_replaced_and_redirects(client: Client, harbour: Service) -> None:
     where = harbour.places.get().location
     Location.objects.filter(pk=where.pk).update(mask_exact_address=False)
@@ -262,7 +261,6 @@ def test_comment_stays_masked_after_listing_is_deleted(client: Client, harbour: 
         assert not SECRETS.search(content), url
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("has_organisation", [True, False])
 @pytest.mark.parametrize("how", ["moved", "moved by its source", "taken away"])
 def test_vacated_address_stays_masked(client: Client, harbour: Service, how: str, has_organisation: bool) -> None:
@@ -286,7 +284,6 @@ def test_vacated_address_stays_masked(client: Client, harbour: Service, how: str
     assert not SECRETS.search(content)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("has_organisation", [True, False])
 @pytest.mark.parametrize("by", ["an editor", "its source"])
 def test_former_address_stays_masked_after_change_and_deletion(
@@ -329,7 +326,6 @@ def write_over(contact: Contact) -> None:
     contact.save()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("take_away", [delete, write_over])
 def test_restoring_a_version_does_not_reveal_a_number(
     editor: Client, harbour: Service, take_away: Callable[[Contact], None]
@@ -397,7 +393,6 @@ def test_distance_is_measured_to_district_centre(client: Client, harbour: Servic
     assert miles == pytest.approx(miles_between(Point(52.428, -1.508), Point(52.43, -1.51)), abs=0.06)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("take_away", [delete, write_over])
 def test_number_stays_masked_after_contact_is_removed(harbour: Service, take_away: Callable[[Contact], None]) -> None:
     sibling = Service.objects.get(name=SIBLING)
@@ -412,7 +407,6 @@ def test_number_stays_masked_after_contact_is_removed(harbour: Service, take_awa
         assert "sam.private@example.org" not in description
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "written",
     ["07700 900555 ext. 77", "07700 900555 (9 to 5)", "07700 900555 or 01632 960111", "01632 960111 / 07700 900555"],
@@ -433,7 +427,6 @@ def test_migration_reindexes_listings_with_extension_numbers(harbour: Service) -
     assert {note.document_id for note in Note.objects.all()} == {str(service.pk) for service in siblings}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("now", [[], [{"id": key("sam"), "name": "Harbour office"}]])
 def test_number_stays_masked_after_source_drops_the_contact(harbour: Service, now: list[dict[str, Any]]) -> None:
     # A bulk update writes the same fields for every listing in the batch, here the description.
@@ -445,7 +438,6 @@ def test_number_stays_masked_after_source_drops_the_contact(harbour: Service, no
     assert "ring Sam on (kept private)" in harbour.description
 
 
-@pytest.mark.slow
 def test_office_number_is_public_when_a_private_contact_shares_it(client: Client, harbour: Service) -> None:
     Contact.objects.create(service=harbour, name="Harbour office", phone="07700 900555")
     shown = text(page(client, harbour.get_absolute_url()).main)
@@ -459,7 +451,6 @@ def test_office_number_is_public_when_a_private_contact_shares_it(client: Client
     assert "sam.private@example.org" not in harbour.description
 
 
-@pytest.mark.slow
 def test_listing_details_are_public_when_a_private_contact_shares_them(client: Client, harbour: Service) -> None:
     Phone.objects.create(service=harbour, number="07700 900555")
     Service.objects.filter(pk=harbour.pk).update(email="sam.private@example.org")

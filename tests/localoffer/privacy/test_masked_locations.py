@@ -5,6 +5,8 @@ import pytest
 from localoffer.models import Location
 from search.documents import Point
 
+pytestmark = pytest.mark.everyday
+
 SECRET = {
     "name": "Rose House",
     "description": "Behind the chapel",

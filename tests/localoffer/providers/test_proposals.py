@@ -124,6 +124,7 @@ def test_an_age_can_say_years_but_months_are_not_read_as_years() -> None:
     assert Claim.objects.get().details["minimum_age"] == 5
 
 
+@pytest.mark.everyday
 def test_an_editor_finds_a_new_club_and_can_correct_it_after_approval(moderator_client: Client) -> None:
     fill_pages(ABOUT, WHERE, JOINING, TERMS)
     url = reverse("claims:detail", args=[Claim.objects.get().pk])
@@ -168,6 +169,7 @@ def test_removing_the_venue_removes_its_accessibility() -> None:
     assert "place-new" not in Claim.objects.get().details
 
 
+@pytest.mark.everyday
 def test_a_browser_does_not_store_a_disclosure_or_a_confidential_address() -> None:
     assert "no-store" in fill_pages(ABOUT, WHERE | {"listing-place-new-secret": "on"})["Cache-Control"]
     assert "no-store" in fill_pages(ABOUT | {"description": "My husband hits me"})["Cache-Control"]

@@ -309,7 +309,6 @@ def test_availability_and_closure_need_no_review(signed_in: Client, client: Clie
     assert "By the provider (Manager)" in {entry.history_change_reason for entry in swimming.history.all()}
 
 
-@pytest.mark.slow
 def test_reporting_closure_hides_sessions_until_confirmed(client: Client, signed_in: Client, swimming: Service) -> None:
     for _ in range(2):
         send(signed_in, url_for("provider-dates", swimming.slug), ended="yes")
@@ -326,7 +325,6 @@ def test_reporting_closure_hides_sessions_until_confirmed(client: Client, signed
     assert swimming.name in text(page(client, "/local-offer/whats-on/").main)
 
 
-@pytest.mark.slow
 def test_closed_listing_shows_its_status_and_can_be_reopened(signed_in: Client, swimming: Service) -> None:
     Service.objects.filter(pk=swimming.pk).update(alert="No hot water until March.")
     dates = url_for("provider-dates", swimming.slug)
@@ -366,7 +364,6 @@ def test_provider_can_confirm_a_listing(signed_in: Client, client: Client, swimm
     assert "Details confirmed by the provider (Manager) today" in text(page(client, swimming.get_absolute_url()).main)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("is_ours", "status"), [(True, "active"), (False, "active"), (False, "defunct")])
 def test_provider_confirms_accessibility_only_of_unshared_venues(
     signed_in: Client, swimming: Service, is_ours: bool, status: str
@@ -482,7 +479,6 @@ def test_pending_change_is_shown_on_its_form_page(signed_in: Client, swimming: S
     assert "Swimming daily." in text(about.select_one(".govuk-inset-text"))
 
 
-@pytest.mark.slow
 def test_replacing_a_contact_needs_new_consent(signed_in: Client, swimming: Service, moderator: User) -> None:
     agreed = {"is_personal": True, "agreed_on": date(2026, 1, 5), "agreed_with": "Jane, to Jo"}
     jane = Contact.objects.create(service=swimming, name="Jane", phone="01632 960111", **agreed)
@@ -516,7 +512,6 @@ def test_removing_a_contact_takes_effect_immediately(signed_in: Client, swimming
     assert not get_pending_rows(swimming)
 
 
-@pytest.mark.slow
 def test_restored_version_masks_a_removed_contacts_number(swimming: Service, moderator: User) -> None:
     swimming.description = "Ring Jane on 01632 960111."
     swimming.save()
@@ -532,7 +527,6 @@ def test_restored_version_masks_a_removed_contacts_number(swimming: Service, mod
     assert Service.objects.get(pk=swimming.pk).description == "Ring Jane on (kept private)."
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("other", [Contact(name="Tom Cole", **CONSENT), Phone(description="The office")])
 def test_shared_number_stays_public_when_one_contact_is_removed(
     signed_in: Client, swimming: Service, other: Contact | Phone
@@ -554,7 +548,6 @@ def test_shared_number_stays_public_when_one_contact_is_removed(
     assert "+44 1632 960111" in text(page(signed_in, swimming.get_absolute_url()).main)
 
 
-@pytest.mark.slow
 def test_private_number_is_masked_next_to_a_shared_one(swimming: Service) -> None:
     both = "01632 960111 / 07700 900555"
     jane = Contact.objects.create(service=swimming, name="Jane", phone=both, **CONSENT)
@@ -628,7 +621,6 @@ def test_phone_field_directs_personal_numbers_to_contacts(signed_in: Client, swi
     assert "A person’s own number goes under “Who to ask for”, once they agree." in text(label.parent)
 
 
-@pytest.mark.slow
 def test_changes_from_every_form_page_are_applied(signed_in: Client, swimming: Service, moderator: User) -> None:
     at = swimming.places.get()
     time, price = Schedule.objects.get(), swimming.cost_options.get()
@@ -725,7 +717,6 @@ def test_unknown_postcode_district_is_rejected(signed_in: Client, swimming: Serv
     Location(postal_code="CV6 9ZZ").full_clean()  # may be a new postcode in a known district
 
 
-@pytest.mark.slow
 def test_new_postcode_creates_a_new_location(
     signed_in: Client, client: Client, swimming: Service, moderator: User
 ) -> None:
@@ -900,7 +891,6 @@ def test_invalid_existing_values_do_not_block_other_changes(signed_in: Client, s
     assert {row.key for row in PatchRow.objects.all()} == {"alert", key}
 
 
-@pytest.mark.slow
 def test_old_address_is_masked_while_a_move_awaits_review(
     signed_in: Client, client: Client, swimming: Service, moderator: User
 ) -> None:
@@ -1081,7 +1071,6 @@ def test_submission_confirms_only_when_ticked(signed_in: Client, swimming: Servi
     assert swimming.confirmations.filter(way="account").count() == 1
 
 
-@pytest.mark.slow
 def test_submission_does_not_confirm_a_changed_listing(signed_in: Client, swimming: Service) -> None:
     submit_form_page(signed_in, swimming, "asking", carer="free")
     url = url_for("provider-check", swimming.slug)
@@ -1107,7 +1096,6 @@ def test_request_can_be_withdrawn_and_draft_discarded(signed_in: Client, swimmin
     assert changes.get_draft(service=swimming, provider=provider) is None
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("given", "kept", "read"),
     [
@@ -1132,7 +1120,6 @@ def test_provider_can_add_monthly_and_one_off_times(
     )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("typed", "meant"), [("1,50", "1.50"), ("£3", "3.00"), ("1,250", "1250.00"), ("1,250.50", "1250.50")]
 )
@@ -1161,7 +1148,6 @@ def test_new_date_cannot_be_in_the_past(signed_in: Client, swimming: Service) ->
     assert "This date has passed" in submit_form_page(signed_in, swimming, "times", **over).content.decode()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("typed", ["05/12/2026", "5 December 2026", "5 Dec 2026", "5.12.2026"])
 def test_date_formats_are_parsed(signed_in: Client, swimming: Service, typed: str) -> None:
     submit_form_page(signed_in, swimming, "times", **{"schedule-new-day": typed, "schedule-new-opens": "10am"})
@@ -1169,7 +1155,6 @@ def test_date_formats_are_parsed(signed_in: Client, swimming: Service, typed: st
     assert PatchRow.objects.get(key="schedule-new").proposed["day"] == "2026-12-05"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("typed", ["4.30", "4:30", "5", "7:30"])
 def test_ambiguous_time_is_rejected(signed_in: Client, swimming: Service, typed: str) -> None:
     sent = {"schedule-new-byday": ["MO"], "schedule-new-opens": typed}
@@ -1317,7 +1302,6 @@ def test_claim_grants_access_only_when_accepted(
         claims.reject(claim=claim, by=moderator, reason="No")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("named", [None, "gone@example.org"])
 def test_missing_owner_falls_back_to_all_permitted_users(
     moderator_client: Client,
@@ -1491,7 +1475,6 @@ def test_moderator_decides_field_by_field(
     assert all(decided.get_state_display() in shown for decided in Patch.objects.get().rows.all())
 
 
-@pytest.mark.slow
 def test_concurrent_decision_shows_an_error(
     moderator_client: Client, swimming: Service, provider: Provider, moderator: User
 ) -> None:
@@ -1508,7 +1491,6 @@ def test_concurrent_decision_shows_an_error(
     assert set(get_pending_rows(swimming)) == {"fees"}
 
 
-@pytest.mark.slow
 def test_review_warns_if_the_provider_has_lost_access(
     moderator_client: Client, swimming: Service, provider: Provider
 ) -> None:
@@ -1521,7 +1503,6 @@ def test_review_warns_if_the_provider_has_lost_access(
     assert NO_LONGER_MANAGES in moderator_client.get(url).content.decode()
 
 
-@pytest.mark.slow
 def test_quick_updates_await_review_if_the_rule_requires_it(
     moderator_client: Client, client: Client, swimming: Service, provider: Provider
 ) -> None:
@@ -1545,7 +1526,6 @@ def test_quick_updates_await_review_if_the_rule_requires_it(
     assert (listing.waiting_open, len(listing.schedules.get().except_dates)) == (False, 1)
 
 
-@pytest.mark.slow
 def test_review_shows_a_conflicting_live_value(moderator_client: Client, swimming: Service, provider: Provider) -> None:
     patch = submit_changes(swimming, provider, description="Swimming daily.")
     url = reverse("changes:detail", args=[patch.pk])
@@ -1641,7 +1621,6 @@ def test_version_can_be_restored(client: Client, swimming: Service, provider: Pr
     assert listing.history.first().history_change_reason.startswith("Restored as it was on")
 
 
-@pytest.mark.slow
 def test_restore_preserves_cancellations_and_availability(
     signed_in: Client, swimming: Service, moderator: User
 ) -> None:
@@ -1683,7 +1662,6 @@ def test_restore_does_not_republish_a_deleted_personal_contact(
     assert "Quokka" not in text(page(client, swimming.get_absolute_url()).main)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("how", ["took it back", "was taken away", "made way for somebody who agreed"])
 def test_restore_does_not_restore_lapsed_consent(client: Client, swimming: Service, moderator: User, how: str) -> None:
     agreed = {"agreed_on": TODAY, "agreed_with": "Quentin, on the phone"}
@@ -1704,7 +1682,6 @@ def test_restore_does_not_restore_lapsed_consent(client: Client, swimming: Servi
     assert "Quokka" not in text(page(client, swimming.get_absolute_url()).main)
 
 
-@pytest.mark.slow
 def test_provider_sees_that_their_change_was_superseded(
     signed_in: Client, swimming: Service, provider: Provider
 ) -> None:

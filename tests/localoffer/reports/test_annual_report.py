@@ -482,7 +482,6 @@ def test_an_editor_writes_the_review_and_freezes_the_report(editor: Client) -> N
     assert editor.get(f"{ADMIN_URL}file/csv/").status_code == 200
 
 
-@pytest.mark.slow
 def test_correction_form_keeps_input_and_ignores_double_submit(editor: Client) -> None:
     create_review()
     freeze_report(LAST, by=get_user())

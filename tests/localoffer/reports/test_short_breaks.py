@@ -69,6 +69,7 @@ def create_statement_document() -> Document:
     )
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("schedule", "kinds"),
     [
@@ -130,6 +131,7 @@ def test_it_counts_on_the_checklist_while_its_review_is_not_overdue(offer: None,
     assert "The statement is overdue for review." in get_short_breaks().to_do(today=settings.TODAY)
 
 
+@pytest.mark.everyday
 def test_draft_is_a_snapshot_of_the_statement(offer: None) -> None:
     editor = User.objects.create_user(email="somebody@example.org")
     document = create_statement_document()
@@ -198,6 +200,7 @@ def test_only_sending_changes_the_draft_and_tells_the_lead_officer(offer: None) 
     assert "Write to us." in save(send="yes")
 
 
+@pytest.mark.everyday
 @pytest.mark.usefixtures("new_council")
 def test_break_kinds_are_imported_and_exported() -> None:
     row = a_service("Night stay", send={"short_break": True, "short_break_kinds": ["overnight"]})

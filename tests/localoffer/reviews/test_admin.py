@@ -116,7 +116,6 @@ def test_call_page_shows_the_script_numbers_and_listings(editor: Client, clubs: 
     assert [title.get_text() for title in soup.select("section h3")] == ["Knot club", "Rope club"]
 
 
-@pytest.mark.slow
 def test_call_page_query_count_is_constant(
     editor: Client, clubs: ReviewRequest, django_assert_max_num_queries: Any
 ) -> None:
@@ -173,7 +172,6 @@ def test_phone_confirmation_records_the_role(editor: Client, clubs: ReviewReques
     assert "Knots" not in page_text(page(editor, "reviews:index"))
 
 
-@pytest.mark.slow
 def test_phone_confirmation_skips_listings_added_since_page_load(editor: Client, clubs: ReviewRequest) -> None:
     form = form_of(editor, reverse("reviews:call", args=[clubs.pk])) | {"role": "Leader"}
     later = Service.objects.create(name="Later club", organization=clubs.organization)

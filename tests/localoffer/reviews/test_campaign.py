@@ -110,7 +110,6 @@ def test_least_recently_confirmed_are_emailed_first_up_to_the_limit() -> None:
     assert get_recipients() == ["hello@three.example", "hello@two.example", "hello@one.example"]
 
 
-@pytest.mark.slow
 def test_default_quota_spreads_emails_over_the_review_window(campaign: ReviewSettings) -> None:
     campaign.most_a_day = None
     campaign.save()
@@ -135,7 +134,6 @@ def test_request_covers_listings_that_are_due_or_nearly_due() -> None:
     assert [item.name for item in party.listings] == ["One", "Soon"]
 
 
-@pytest.mark.slow
 def test_newly_due_listing_is_added_to_the_next_reminder() -> None:
     one = create_listing("One")
     send_review_requests(today=MONDAY)
@@ -172,7 +170,6 @@ def test_two_reminders_then_the_call_list() -> None:
     assert request.call_reason == "no_answer"
 
 
-@pytest.mark.slow
 def test_confirmation_by_any_method_stops_reminders() -> None:
     one = create_listing("One")
     send_review_requests(today=MONDAY)

@@ -137,6 +137,7 @@ def test_confirmation_resolves_flags_and_unhides(swimming: Service) -> None:
     assert not swimming.flags.open().exists()
 
 
+@pytest.mark.everyday
 def test_confirmation_is_rejected_if_the_listing_changed(editor: Client, swimming: Service) -> None:
     url = reverse("service:confirm", args=[swimming.pk])
     data = form_of(editor, url) | {"role": "Officer"}
@@ -188,6 +189,7 @@ def test_venue_and_accessibility_confirmations_can_be_withdrawn(editor: Client, 
     assert list(get_latest_confirmations(swimming)) == ["The whole listing"]
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("assured_on", "checked_on", "expected"),
     [
@@ -208,6 +210,7 @@ def test_oruk_assured_date_is_the_latest_check(
     assert serialize_assurance(service) == expected
 
 
+@pytest.mark.everyday
 def test_oruk_omits_an_assurer_email_that_is_not_public() -> None:
     club = Organization(email="office@example.org")
 

@@ -95,7 +95,6 @@ def test_get_and_head_do_not_use_the_link(client: Client, pool: Organization) ->
     assert not Service.objects.filter(organization=pool, checked_on=TODAY).exists()
 
 
-@pytest.mark.slow
 def test_query_count_is_constant(client: Client, pool: Organization, django_assert_max_num_queries: Any) -> None:
     hall = Service.objects.get(name="Saturday swimming").places.get().location
     get_page_text(client)
@@ -157,7 +156,6 @@ def test_a_link_works_once(client: Client, pool: Organization) -> None:
     assert "still need checking" in get_page_text(client)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("pressed", [{"everything": "right"}, {"answer": "changed"}])
 def test_reply_to_an_answered_request_is_thanked(client: Client, pool: Organization, pressed: dict[str, str]) -> None:
     ReviewRequest.objects.get().listings.update(checked_on=TODAY)
@@ -168,7 +166,6 @@ def test_reply_to_an_answered_request_is_thanked(client: Client, pool: Organizat
     assert "Thank you" in response.content.decode()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("answered", [["Saturday swimming"], ["Saturday swimming", "Swimming teachers"]])
 def test_reported_change_is_recorded_even_if_already_answered(
     client: Client, pool: Organization, answered: list[str]
@@ -195,7 +192,6 @@ def test_reminder_lists_only_unanswered_listings(client: Client, pool: Organizat
     assert "Saturday swimming" not in mail.outbox[-1].body
 
 
-@pytest.mark.slow
 def test_previous_owner_cannot_confirm_a_transferred_listing(client: Client, pool: Organization) -> None:
     swimming = Service.objects.get(name="Saturday swimming")
     swimming.organization = Organization.objects.create(name="New hands")
@@ -251,7 +247,6 @@ def test_confirmation_is_rejected_if_the_listing_changed(client: Client, pool: O
     assert ReviewLink.objects.exclude(used_at=None).exists()
 
 
-@pytest.mark.slow
 def test_confirm_all_skips_listings_added_since_page_load(client: Client, pool: Organization) -> None:
     sent = get_confirm_all_data(client)
     later = Service.objects.create(name="Later club", organization=pool)
@@ -263,7 +258,6 @@ def test_confirm_all_skips_listings_added_since_page_load(client: Client, pool: 
     assert list(request.unanswered()) == [later]
 
 
-@pytest.mark.slow
 def test_listing_with_a_pending_change_is_reviewed_after_the_decision(client: Client, pool: Organization) -> None:
     swimming, teachers = (Service.objects.get(name=name) for name in ("Saturday swimming", "Swimming teachers"))
     sent = Patch.objects.create(service=swimming, sent_at=timezone.now())
@@ -335,7 +329,6 @@ def test_invalid_form_preserves_input(client: Client, pool: Organization) -> Non
     assert not ReviewLink.objects.exclude(used_at=None).exists()
 
 
-@pytest.mark.slow
 def test_accessibility_is_confirmed_only_when_ticked(client: Client, pool: Organization) -> None:
     swimming = Service.objects.get(name="Saturday swimming")
     fact = AccessFact.objects.create(location=swimming.places.get().location, point=access_term("hoist"), answer="yes")

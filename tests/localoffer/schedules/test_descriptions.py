@@ -9,6 +9,8 @@ from hypothesis import strategies as st
 from localoffer.models import Schedule
 from localoffer.schedules.descriptions import describe_pattern, describe_season, join_with_and, one_off_day
 
+pytestmark = pytest.mark.everyday
+
 SATURDAY = date(2026, 11, 28)
 
 

@@ -11,6 +11,8 @@ from hypothesis import strategies as st
 from localoffer.schedules.occurrences import DAYS, SchoolCalendar, occurrences, occurrences_of, weekdays
 from signpost.settable_clock import LONDON
 
+pytestmark = pytest.mark.everyday
+
 RRULE_DAYS = (MO, TU, WE, TH, FR, SA, SU)
 NO_CALENDAR = SchoolCalendar()
 CALENDAR = SchoolCalendar(

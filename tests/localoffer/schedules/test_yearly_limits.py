@@ -24,18 +24,21 @@ def mondays_in_may():
     return Schedule(freq="WEEKLY", byday="MO", opens_at=time(10), months=[5], skips_bank_holidays=True)
 
 
+@pytest.mark.everyday
 def test_limits_hold_every_year():
     sessions = occurrences_of(mondays_in_may(), on=date(2027, 1, 1), calendar=CALENDAR, days=490)
 
     assert [str(each.starts.date()) for each in sessions] == ["2027-05-10", "2027-05-17", "2027-05-24", "2028-05-01"]
 
 
+@pytest.mark.everyday
 def test_a_place_out_of_season_says_when_it_next_opens():
     now = datetime(2026, 11, 2, 9, tzinfo=LONDON)
 
     assert describe_opening([mondays_in_may()], now, CALENDAR) == "Next open Monday 10 May, from 10am"
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("limits", "expected"),
     [
@@ -61,6 +64,7 @@ def test_limits_pass_through_the_api_and_an_import_to_whats_on():
     assert [slot.starts.day for slot in slots] == [10, 17, 24]
 
 
+@pytest.mark.everyday
 def test_a_providers_edit_keeps_the_limits():
     session = mondays_in_may()
     old = TIMES.serialize(session)

@@ -46,6 +46,7 @@ def test_page_and_json_give_the_same_schools(client, schools, query, names):
     assert set(body) == {"total", "results"}
 
 
+@pytest.mark.everyday
 def test_a_town_is_a_place_and_is_named_on_cards(client, schools):
     Location.objects.filter(name="Birch").update(city="ATHERSTONE")
 
@@ -112,6 +113,7 @@ def test_postcode_stays_out_of_the_title_metadata_and_log(client, schools, caplo
     assert "1AA" not in str(page(client, FINDER_URL, near="CV6 1AA").head) + caplog.text
 
 
+@pytest.mark.everyday
 def test_map_follows_the_filters_and_hides_a_confidential_venue(client, schools):
     Location.objects.filter(name="Ash").update(mask_exact_address=True)
 

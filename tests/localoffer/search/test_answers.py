@@ -24,6 +24,7 @@ PERMITS = f"""
 """
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     "html",
     [
@@ -42,12 +43,14 @@ def test_a_statement_stays_with_its_conditions(html):
     assert excerpt == split_into_excerpts(html)[0]
 
 
+@pytest.mark.everyday
 def test_a_subheading_keeps_its_parent():
     [excerpt] = split_into_excerpts('<h2 id="a">Under 16</h2><h3 id="b">Cost</h3><p>No charge.<br>Apply now.</p>')
 
     assert (excerpt.heading, excerpt.anchor, excerpt.texts) == ("Under 16: Cost", "b", ["No charge. Apply now."])
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     "html",
     [
@@ -65,6 +68,7 @@ def test_text_that_cannot_be_shown_whole_is_not_quoted(html):
     assert not excerpt.is_quotable
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("query", "anchor"),
     [
@@ -83,6 +87,7 @@ def test_only_a_clear_answer_is_chosen(query, anchor):
     assert (excerpt and excerpt.anchor) == anchor
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("subject", "is_quoted"), [("adhd", False), ("autism", True), ("autism and adhd", True), ("an", True)]
 )
@@ -156,6 +161,7 @@ def test_only_published_public_text_is_quoted(client, guide):
     assert _load_finder(guide.slug) is None
 
 
+@pytest.mark.everyday
 def test_an_advice_page_links_into_its_accordion(client, db):
     body = [{"type": "accordion", "value": [{"title": "How long does it take?", "text": f"<p>{LIMIT}</p>"}]}]
     HomePage.objects.get().add_child(instance=StandardPage(title="How the council decides", body=body, is_advice=True))

@@ -125,6 +125,7 @@ def test_the_other_facilities_are_folded_until_one_is_chosen(client, mazes):
     assert page(client, PLACES, access="hoist").select_one("#facet-access[open] #filter-access-hoist[checked]")
 
 
+@pytest.mark.everyday
 def test_the_filters_are_chips_on_each_page_and_go_with_every_link_to_another(client, mazes):
     for path in PAGES:
         soup = page(client, path, **FAMILY | {"age": "7 and 13"})

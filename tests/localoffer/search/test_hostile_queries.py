@@ -43,7 +43,6 @@ HOSTILE = (
 )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("url", URLS)
 def test_hostile_input_returns_200(client, url):
     for value in HOSTILE:
@@ -83,7 +82,6 @@ def test_invalid_page_number_returns_a_valid_page(client, page):
     assert data["results"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("url", "queries"), [(PAGE, 120), (JSON, 120), ("/local-offer/search.atom", 40), ("/local-offer/whats-on/", 50)]
 )

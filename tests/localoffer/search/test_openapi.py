@@ -58,7 +58,6 @@ def api_schema(monkeypatch):
         signal.connect(close_old_connections)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("url", URLS)
 @pytest.mark.parametrize("mode", GenerationMode)
 @settings(max_examples=examples(12), suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])

@@ -103,7 +103,6 @@ def hostile_parameters() -> Iterator[dict[str, list[str]]]:
         yield {"q": ["swimming"]} | {name: [value, value] for name, value in zip(others, values, strict=True)}
 
 
-@pytest.mark.slow
 def test_page_handles_hostile_parameters(client):
     for parameters in hostile_parameters():
         soup = page(client, **parameters)
@@ -112,7 +111,6 @@ def test_page_handles_hostile_parameters(client):
         assert not any("alert" in script.get_text() for script in soup.select("script")), parameters
 
 
-@pytest.mark.slow
 def test_json_matches_schema_for_hostile_parameters(client):
     for parameters in hostile_parameters():
         response = client.get(JSON, parameters)
@@ -187,7 +185,6 @@ def test_card_shows_cancelled_dates_for_its_venue(client):
     assert "Not on" not in from_far
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("query", "counted"),
     [
@@ -646,7 +643,6 @@ def test_each_selected_filter_value_can_be_removed(client):
     assert parse_qs(urlsplit(chips["Remove: ADHD"]).query) == {"q": ["swimming"], "need": ["autism"], "cost": ["free"]}
 
 
-@pytest.mark.slow
 def test_facet_counts_match_results(client):
     soup = page(client)
     for choice in soup.select(".filters__option"):
@@ -753,7 +749,6 @@ def test_crisis_panel_links_to_advice_for_each_audience(client):
         assert page(client, url).find(id=part)
 
 
-@pytest.mark.slow
 def test_crisis_is_detected_at_the_end_of_a_long_query(client):
     message = "He likes the swimming club. " * 400 + "I want to die"
 
@@ -775,7 +770,6 @@ def test_long_crisis_query_is_not_redirected(client):
     assert client.get(SEARCH, form_data(soup, near="CV6 1AA")).status_code == 200
 
 
-@pytest.mark.slow
 def test_links_truncate_a_long_query(client):
     soup = page(client, q="He likes the swimming club. " * 400)
 

@@ -76,6 +76,7 @@ def test_adding_to_a_full_list_is_explained(client: Client) -> None:
     assert card_titles(soup) == ["Saturday swimming"]
 
 
+@pytest.mark.everyday
 def test_a_search_result_has_the_button_with_its_name(client: Client) -> None:
     [button] = page(client, SEARCH, q="sleep clinic").select(f'[id="list-{get_listing_id("Sleep clinic")}"] button')
 
@@ -290,6 +291,7 @@ def test_email_link_contains_the_shared_url(client: Client, settings) -> None:
     assert mailto.endswith(f"body=https%3A//signpost.example{MY_LIST}%3Fids%3D{listing_id}")
 
 
+@pytest.mark.everyday
 def test_pages_are_private_once_a_list_exists(client: Client) -> None:
     press_button(client, "add", get_listing_id("Sleep clinic"))
 

@@ -53,6 +53,7 @@ def test_accuracy_on_held_out_directories() -> None:
     assert counts["need right"] / counts["need suggested"] > 0.75
 
 
+@pytest.mark.everyday
 def test_sessions_are_told_from_opening_hours() -> None:
     evening = [{"byday": "TU", "opens_at": time(18), "closes_at": time(20)}]
     weekdays = [{"byday": "MO,TU,WE,TH,FR", "opens_at": time(9), "closes_at": time(17)}]

@@ -74,7 +74,6 @@ def search_titles(client: Client, **params: str) -> set[str]:
     return {hit["title"] for hit in client.get("/local-offer/search.json", params).json()["results"]}
 
 
-@pytest.mark.slow
 def test_old_code_resolves_in_search_api_and_imports(
     client: Client, adhd: Term, autism: Term, merge_user: User
 ) -> None:
@@ -161,6 +160,7 @@ def test_merging_into_a_child_can_be_undone(autism: Term, merge_user: User) -> N
     assert set(whole.children.all()) == siblings | {autism}
 
 
+@pytest.mark.everyday
 def test_restored_version_uses_current_terms(adhd: Term, autism: Term, merge_user: User) -> None:
     for model in (Service, ServiceTerm):
         model.history.update(history_date=timezone.now() - timedelta(days=2))
@@ -231,6 +231,7 @@ def test_old_draft_is_published_with_current_terms(
     assert GuidePage.objects.get(slug="sleep").needs() == [autism]
 
 
+@pytest.mark.everyday
 def test_skos_export(client: Client, adhd: Term, autism: Term, merge_user: User) -> None:
     merge(term=adhd, into=autism, by=merge_user)
     response = client.get("/local-offer/vocabularies/need.jsonld")
@@ -249,6 +250,7 @@ def test_skos_export(client: Client, adhd: Term, autism: Term, merge_user: User)
     )
 
 
+@pytest.mark.everyday
 def test_languages_cannot_be_merged(editor: Client, council: None, merge_user: User) -> None:
     term = Term.objects.get(code="fa")
     with raises_code(ActionError, "fixed_code"):
@@ -302,7 +304,6 @@ def test_custom_access_point_appears_on_page_and_forms(client: Client, editor: C
     assert "Autism" not in form
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "fact_data", [{"description": SAND}, {"send": {"point": "wheelchair-for-the-sand", "answer": "yes"}}]
 )
@@ -342,7 +343,6 @@ def test_renamed_access_point_keeps_its_code(client: Client, council: None) -> N
     assert "Beach day" in names(client, modified_after=before.isoformat())
 
 
-@pytest.mark.slow
 def test_merged_access_point_keeps_its_facts(client: Client, sand: Term, merge_user: User) -> None:
     step_free = Term.objects.get(code="step_free")
     listing = a_beach(
@@ -373,6 +373,7 @@ def test_merged_access_point_keeps_its_facts(client: Client, sand: Term, merge_u
     assert access_table(client, listing)[SAND] == "Partly"
 
 
+@pytest.mark.everyday
 def test_source_can_update_a_merged_access_point(client: Client, sand: Term, merge_user: User) -> None:
     listing = a_beach("Beach day", {"send": {"point": sand.code, "answer": "yes"}})
     merge(term=sand, into=Term.objects.get(code="step_free"), by=merge_user)
@@ -382,7 +383,6 @@ def test_source_can_update_a_merged_access_point(client: Client, sand: Term, mer
     assert access_table(client, listing)[Term.objects.get(code="step_free").name] == "No"
 
 
-@pytest.mark.slow
 def test_import_undo_resolves_merged_access_point(client: Client, sand: Term, merge_user: User) -> None:
     listing = a_beach("Beach day", {"send": {"point": sand.code, "answer": "yes"}})
     a_beach("Beach day")

@@ -46,6 +46,7 @@ def links(soup, section):
     return [text(link) for link in soup.select(f"[aria-labelledby={section}] li a")]
 
 
+@pytest.mark.everyday
 def test_key_links_come_first_and_are_not_repeated(client, topic):
     soup = page(client, URL)
 

@@ -12,6 +12,8 @@ from localoffer.when.types import Doubt
 from tests.accounts import signed_in
 from tests.errors import raises_code
 
+pytestmark = pytest.mark.everyday
+
 
 @pytest.fixture(autouse=True)
 def today(settings):

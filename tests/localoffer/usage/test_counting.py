@@ -76,6 +76,7 @@ def test_views_of_guides_and_listings_add_up_across_saves(family):
     }
 
 
+@pytest.mark.everyday
 def test_a_cached_page_counts_without_a_write_and_stays_cached(family, settings):
     settings.PAGE_CACHE = True
     family.get("/")
@@ -102,6 +103,7 @@ def test_staff_robots_probes_and_personal_pages_are_left_out(family):
     assert get_totals() == {}
 
 
+@pytest.mark.everyday
 def test_a_page_that_may_be_read_in_secret_has_no_total_of_its_own(family):
     GuidePage.objects.filter(title="Sleep").update(is_about_danger=True)
     Service.objects.filter(name="Sleep clinic").update(is_about_danger=True)
@@ -148,7 +150,6 @@ def test_an_unlisted_club_is_not_counted_by_the_name_that_was_typed(family):
     assert not [key for _, key in get_totals() if "zebedee" in key.lower()]
 
 
-@pytest.mark.slow
 def test_every_activity_is_recognised_by_its_name():
     lines = package_path("localoffer", "data/activities.csv").read_text("utf-8").splitlines()
     names = [capfirst(row["name"]) for row in csv.DictReader(line for line in lines if not line.startswith("#"))]

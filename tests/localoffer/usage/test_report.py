@@ -79,6 +79,7 @@ def test_every_page_is_ranked_against_the_month_before(clinic):
     assert "Most read pages,School buses,September 2026,6" in sheet
 
 
+@pytest.mark.everyday
 def test_a_year_is_shown_by_month(clinic):
     screen = text(page(signed_in("Lead officer"), REPORT, period="2026-27").main)
 

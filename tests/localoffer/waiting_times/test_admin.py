@@ -70,6 +70,7 @@ def test_spaces_available_is_shown_as_no_wait_and_can_be_withdrawn(editor, asses
     assert assessment.waiting_open is None
 
 
+@pytest.mark.everyday
 def test_an_update_is_an_edit_that_imports_must_respect(editor, assessment):
     submit(editor, assessment, waiting_weeks="104")
 

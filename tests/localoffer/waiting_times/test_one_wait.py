@@ -61,6 +61,7 @@ def update(editor, **values):
     return editor.post(SCREEN, form_of(editor, SCREEN) | typed, follow=True)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("written", "expected"),
     [
@@ -80,6 +81,7 @@ def test_only_a_plain_statement_is_read_as_the_wait(written, expected):
     assert read_wait(written) == expected
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("stored", "entered", "expected"),
     [
@@ -101,6 +103,7 @@ def test_a_new_wait_replaces_the_old_one(stored, entered, expected):
     assert (saved["waiting_weeks"], saved["wait_time"], saved["waiting_as_of"]) == expected
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("entered", "code"),
     [
@@ -156,6 +159,7 @@ def test_an_old_wait_in_the_note_says_that_it_is_old(load, client, written, expe
     assert expected in text(page(client, service.get_absolute_url()).main)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("action", "weeks", "code"),
     [("space", "12", "spaces_with_wait"), ("waiting", "", "required"), ("full", "0", "full_with_no_wait")],
@@ -201,6 +205,7 @@ def test_a_column_of_yes_and_no_is_imported(load, client, yes, no):
     assert read_table(client) == {"Campion Family Therapy": "No wait", "Nettle Counselling": "There is a waiting list"}
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("note", "lengths"),
     [

@@ -86,6 +86,7 @@ def test_queue_entry_rolls_back_with_the_change(swimming: Service) -> None:
     assert not ChangedListing.objects.exists()
 
 
+@pytest.mark.everyday
 def test_atom_feed_is_paged(client: Client, swimming: Service, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(views, "PAGE_SIZE", 3)
     first = client.get(ATOM)
@@ -122,6 +123,7 @@ def test_control_characters_do_not_break_feeds(client: Client, swimming: Service
     assert swimming.name == "Swimming club"
 
 
+@pytest.mark.everyday
 def test_message_has_standard_webhooks_signature(swimming: Service, server: Server) -> None:
     webhook = Webhook.objects.create(name="A neighbour", address=f"{server.address}/told?by=us")
     swimming.description = "Now on Sundays."
@@ -224,6 +226,7 @@ def test_slow_receiver_does_not_block_others(
     assert deliver(now=timezone.now()).delivered == 2
 
 
+@pytest.mark.everyday
 def test_trickled_headers_time_out(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(safe_http, "is_public", lambda address: address == "127.0.0.1")
     with socket.create_server(("127.0.0.1", 0)) as listening:
@@ -263,6 +266,7 @@ def test_410_switches_webhook_off_and_emails_owner(
     assert not webhook.is_on
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     "address",
     ["http://127.0.0.1:9/", "http://[::1]/", "http://169.254.169.254/latest/", "http://10.0.0.1/", "http://[::ffff:10.0.0.1]/", "http://[64:ff9b::a00:1]/", "http://localhost/", "file:///etc/passwd", "http://a@1.1.1.1/"],
@@ -272,6 +276,7 @@ def test_private_and_invalid_urls_are_rejected(address: str) -> None:
         safe_http.send_request("POST", address, headers={}, body=b"x")
 
 
+@pytest.mark.everyday
 def test_a_redirect_is_not_followed(server: Server) -> None:
     server.answers["/"] = (302, {"Location": "/elsewhere"})
     assert safe_http.send_request("POST", server.address, headers={}, body=b"x").status == 302

@@ -81,6 +81,7 @@ def test_a_place_is_named_today_only_until_it_closes(client, monkeypatch):
         assert bool(page(client, WHATS_ON, when="today").select(".also-open")) == is_named
 
 
+@pytest.mark.everyday
 def test_an_open_places_name_is_masked(client):
     add_places(("Farm", EVERY_DAY))
     Location.objects.filter(name="Farm hall").update(mask_exact_address=True, address_1="1 Quiet Road")

@@ -28,6 +28,7 @@ def get_heading(soup):
     return text(soup.select_one("#results-summary h2"))
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("query", "notice"),
     [

@@ -173,7 +173,6 @@ def test_date_range_is_always_future_ordered_and_bounded(query: dict[str, str], 
     assert today <= parsed.span.first <= parsed.span.last < parsed.span.first + timedelta(days=MAX_DAYS)
 
 
-@pytest.mark.slow
 def test_pagination(client: Client) -> None:
     import_services([club(f"Club {number}", "MO,TU,WE,TH") for number in range(10)], source="clubs")
 

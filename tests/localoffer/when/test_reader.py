@@ -9,6 +9,8 @@ from localoffer.when.reader import read_when
 from localoffer.when.tokens import WORDS
 from localoffer.when.types import Doubt
 
+pytestmark = pytest.mark.everyday
+
 WEEKDAYS = "MO,TU,WE,TH,FR"
 SHOWN = (
     "freq",

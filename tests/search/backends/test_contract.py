@@ -8,6 +8,8 @@ import pytest
 from search.documents import DocumentPlace, DocumentSession, Point, SearchDocument
 from search.query import Near, Preference, SearchRequest, verbatim
 
+pytestmark = pytest.mark.everyday
+
 HOME = Near(Point(52.40, -1.50), "CV1")
 NEXT_DOOR = (DocumentPlace(Point(52.401, -1.50), "CV1 2"),)
 FAR_AWAY = (DocumentPlace(Point(52.60, -1.50), "Nuneaton"),)

@@ -24,7 +24,6 @@ def elsewhere():
     return multiprocessing.get_context("spawn")
 
 
-@pytest.mark.slow
 def test_a_reader_sees_what_another_process_committed(embedded, elsewhere):
     embedded.put("test", [guide("first")])
     assert embedded.search(SearchRequest("guide")).total == 1
@@ -37,7 +36,6 @@ def test_a_reader_sees_what_another_process_committed(embedded, elsewhere):
     assert embedded.search(SearchRequest("guide")).total == 2
 
 
-@pytest.mark.slow
 def test_a_second_writer_waits_for_the_first(embedded, elsewhere):
     conn = storage.connect(embedded.path)
     writer = elsewhere.Process(target=write_from_elsewhere, args=(embedded.path, ["second"]))

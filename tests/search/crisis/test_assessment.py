@@ -90,6 +90,7 @@ def test_the_calm_line_has_999_if_no_helpline_has_a_number():
     assert assess("I can't cope any more").urgent.calm_contact.phone == "999"
 
 
+@pytest.mark.everyday
 def test_a_translated_phrase_is_an_emergency_with_its_own_theme():
     assessment = assess("Moje dziecko nie oddycha")
 

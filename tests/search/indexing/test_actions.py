@@ -114,7 +114,6 @@ def test_edit_is_searchable_during_and_after_refresh(committed, source, settings
     assert titles() == ["New title"]
 
 
-@pytest.mark.slow
 def test_save_gets_the_lock_between_refresh_batches(committed, source, monkeypatch):
     source.put("first", "Title")
     indexing_actions.rebuild()
@@ -266,6 +265,7 @@ def test_bringing_up_to_date_ends_all_differences(committed, source):
     assert titles() == ["Sleep better", "Travel alone"]
 
 
+@pytest.mark.everyday
 def test_the_commands_say_what_they_did_and_can_be_run_twice(committed, source, capsys):
     source.put("sleep", "Sleep well")
     for _ in range(2):

@@ -62,7 +62,6 @@ else:
 """
 
 
-@pytest.mark.slow
 def test_thread_starts_on_first_request_after_fork(tmp_path):
     environment = os.environ | {"DATA_DIR": str(tmp_path), "SEARCH_AUTO_REFRESH": "1"}
 

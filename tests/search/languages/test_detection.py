@@ -19,6 +19,7 @@ def read_rows(path):
     return csv.DictReader(path.read_text(encoding="utf-8").splitlines())
 
 
+@pytest.mark.everyday
 def test_other_languages_are_detected():
     expected = {
         "autyzm": "pl",
@@ -61,7 +62,6 @@ def test_a_query_is_english_if_the_model_cannot_be_unpacked(monkeypatch):
     assert find_language("lekarz rodzinny") == "en"
 
 
-@pytest.mark.slow
 def test_the_english_evaluation_queries_stay_english():
     queries = {row["query"] for path in DATA.rglob("questions_*.csv") for row in read_rows(path)}
 
@@ -69,7 +69,6 @@ def test_the_english_evaluation_queries_stay_english():
     assert Counter(map(find_language, queries)) == {"en": len(queries) - 2, "pl": 2}
 
 
-@pytest.mark.slow
 def test_held_out_queries(record_property):
     rows = read_rows(DATA / "languages_held_back.csv")
     correct = Counter(row["style"] for row in rows if find_language(row["query"]) == row["language"])

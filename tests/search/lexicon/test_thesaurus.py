@@ -25,6 +25,7 @@ def variants(thesaurus, text):
     return [[" ".join(variant.tokens) for variant in concept.ways] for concept in thesaurus.concepts(text)]
 
 
+@pytest.mark.everyday
 def test_word_expands_to_synonyms_with_typed_form_first():
     assert variants(Thesaurus([THERAPY]), "salt for my son") == [
         ["salt", "speech and languag therapi", "speech therapi"],
@@ -32,6 +33,7 @@ def test_word_expands_to_synonyms_with_typed_form_first():
     ]
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     "typed", ["speech and language therapy", "Speech & Language Therapy", "speech language therapy"]
 )
@@ -42,12 +44,14 @@ def test_phrase_matches_with_or_without_stop_words(typed):
     assert others == ["salt", "speech therapi"]
 
 
+@pytest.mark.everyday
 def test_longest_term_wins():
     thesaurus = Thesaurus([Group("autism", same=("ASD",)), Group("relaxed session", same=("autism friendly",))])
 
     assert variants(thesaurus, "autism friendly cinema") == [["autism friendly", "relax session"], ["cinema"]]
 
 
+@pytest.mark.everyday
 def test_narrower_term_does_not_expand_to_its_parent():
     thesaurus = Thesaurus([BREAKS])
 
@@ -55,6 +59,7 @@ def test_narrower_term_does_not_expand_to_its_parent():
     assert variants(thesaurus, "overnight stay") == [["overnight"], ["stay"]]
 
 
+@pytest.mark.everyday
 def test_a_related_term_is_offered_and_not_searched_for():
     thesaurus = Thesaurus([THERAPY])
 
@@ -64,6 +69,7 @@ def test_a_related_term_is_offered_and_not_searched_for():
     assert thesaurus.related("speech and language therapy") == ("Makaton",)
 
 
+@pytest.mark.everyday
 def test_loops_do_no_harm():
     thesaurus = Thesaurus(
         [Group("one", same=("two",)), Group("two", same=("three", "two")), Group("three", same=("one",))]
@@ -73,12 +79,14 @@ def test_loops_do_no_harm():
     assert variants(thesaurus, "two") == [["two", "one", "three"]]
 
 
+@pytest.mark.everyday
 def test_a_word_of_two_groups_means_both():
     thesaurus = Thesaurus([Group("autism", same=("ASC",)), Group("adult social care", same=("ASC",))])
 
     assert variants(thesaurus, "asc") == [["asc", "autism", "adult social care"]]
 
 
+@pytest.mark.everyday
 def test_also_called_uses_only_the_terms_own_group():
     thesaurus = Thesaurus([Group("wheelchair user", same=("uses a chair",)), Group("physio", same=("mobility",))])
 
@@ -86,6 +94,7 @@ def test_also_called_uses_only_the_terms_own_group():
     assert thesaurus.also_called("mobility") == ()
 
 
+@pytest.mark.everyday
 def test_a_greeting_is_no_hearing_impairment():
     thesaurus = Thesaurus([Group("hearing impairment", same=("HI",))])
 
@@ -93,6 +102,7 @@ def test_a_greeting_is_no_hearing_impairment():
     assert variants(thesaurus, "HI") == [["hi", "hear impair"]]
 
 
+@pytest.mark.everyday
 @given(
     st.lists(st.builds(Group, st.text(max_size=20), *[st.lists(st.text(max_size=20), max_size=3).map(tuple)] * 3)),
     st.text(),
@@ -106,6 +116,7 @@ def test_arbitrary_groups_and_queries_never_raise(groups, question):
     thesaurus.related(question)
 
 
+@pytest.mark.everyday
 def test_query_without_synonyms_is_its_words():
     for text in ("swimming club", "who am I", "", "swim swimming"):
         assert variants(Thesaurus([]), text) == [[token] for token in analysis.query_terms(text)]
@@ -132,14 +143,17 @@ def result_ids(engine, text, groups=(THERAPY,)):
     return [hit.id for hit in engine.search(SearchRequest(text, concepts=Thesaurus(groups).concepts(text))).hits]
 
 
+@pytest.mark.everyday
 def test_synonym_matches_as_a_phrase(therapies):
     assert result_ids(therapies, "salt") == ["typed", "other"]
 
 
+@pytest.mark.everyday
 def test_typed_words_need_not_be_adjacent(therapies):
     assert set(result_ids(therapies, "speech language therapy")) == {"other", "apart", "typed"}
 
 
+@pytest.mark.everyday
 def test_only_the_best_variant_scores(embedded):
     embedded.put(
         "test",
@@ -153,6 +167,7 @@ def test_only_the_best_variant_scores(embedded):
     assert result_ids(embedded, "salt club") == ["title", "all-ways"]
 
 
+@pytest.mark.everyday
 def test_rare_synonym_does_not_outrank_typed_word(embedded):
     embedded.put(
         "test",
@@ -224,6 +239,7 @@ def test_earlier_version_can_be_restored():
     assert SynonymVersion.objects.count() == 3
 
 
+@pytest.mark.everyday
 def test_preview_lists_changed_queries(published, source):
     from search.indexing import outbox
 
@@ -270,6 +286,7 @@ def test_default_related_terms_are_not_synonyms(db):
     ] == []
 
 
+@pytest.mark.everyday
 def test_loose_synonym_in_body_is_a_partial_match(index):
     thesaurus = Thesaurus([Group("speech therapy", same=("talking", "SALT"))])
     said = {"called": ("Talking together", ""), "passing": ("Stamps", "We talk."), "rare": ("Clinic", "SALT is here.")}

@@ -8,6 +8,8 @@ from hypothesis import strategies as st
 
 from search.lexicon import typos
 
+pytestmark = pytest.mark.everyday
+
 WORDS = st.text(string.ascii_lowercase, max_size=12)
 
 

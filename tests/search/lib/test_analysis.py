@@ -6,6 +6,8 @@ from hypothesis import strategies as st
 
 from search.lib import analysis
 
+pytestmark = pytest.mark.everyday
+
 
 @pytest.mark.parametrize(
     ("typed", "stored"),

@@ -7,6 +7,8 @@ from hypothesis import strategies as st
 from search.parser.recognisers.age import MAX_IMPLICIT_AGE, find_ages, find_invalid_ages
 from search.parser.tokens import TokenStream
 
+pytestmark = pytest.mark.everyday
+
 
 def read(text):
     return [item.value for item in find_ages(TokenStream(text))]

@@ -4,6 +4,8 @@ import pytest
 
 from search.parser import parse_query
 
+pytestmark = pytest.mark.everyday
+
 
 def chips(typed, knowledge):
     return [part.name for part in parse_query(typed, knowledge).parts]

@@ -8,6 +8,8 @@ from search.parser import parse_query
 from search.parser.recognisers.cost import find_costs
 from search.parser.tokens import TokenStream
 
+pytestmark = pytest.mark.everyday
+
 
 def read(text):
     return [item.code for item in find_costs(TokenStream(text)) if item.code]

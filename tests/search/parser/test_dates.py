@@ -11,6 +11,8 @@ from search.documents import DAYS
 from search.parser import parse_query
 from search.query import Preference, days_of
 
+pytestmark = pytest.mark.everyday
+
 ANY_DAY = st.dates(min_value=date(2000, 1, 1), max_value=date(2100, 1, 1))
 
 

@@ -12,6 +12,8 @@ from search.parser.dates.school_holidays import named_day
 from search.parser.tokens import TokenStream
 from tests.search.parser.conftest import BREAKS, TODAY
 
+pytestmark = pytest.mark.everyday
+
 
 def read(text, today=TODAY):
     return [

@@ -4,6 +4,8 @@ import pytest
 
 from search.parser.recognisers.governance import asks_about_decisions, find_plan_subject
 
+pytestmark = pytest.mark.everyday
+
 
 @pytest.mark.parametrize(
     "question",

@@ -9,6 +9,8 @@ from search.parser import parse_query
 from search.query import Intent
 from search.registry import Term
 
+pytestmark = pytest.mark.everyday
+
 
 def names(typed, knowledge):
     return [part.name for part in parse_query(typed, knowledge).parts]

@@ -7,6 +7,8 @@ from hypothesis import strategies as st
 from search.parser.listing_text import infer_codes
 from search.registry import Term
 
+pytestmark = pytest.mark.everyday
+
 TERMS = {
     "need": (
         Term("autism", "Autism"),

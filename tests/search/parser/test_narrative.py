@@ -4,6 +4,8 @@ import pytest
 
 from search.parser import parse_query
 
+pytestmark = pytest.mark.everyday
+
 
 def when_and_where(typed, knowledge):
     return {item.filter for item in parse_query(typed, knowledge).preferences if item.is_about_attending}

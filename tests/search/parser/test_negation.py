@@ -6,6 +6,8 @@ import pytest
 
 from search.parser import parse_query
 
+pytestmark = pytest.mark.everyday
+
 
 def keys(found):
     return {part.key for part in found.parts}

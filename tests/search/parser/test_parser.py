@@ -9,6 +9,8 @@ from hypothesis import strategies as st
 from search.parser import parse_query
 from search.registry import Term
 
+pytestmark = pytest.mark.everyday
+
 PIECES = [
     "not sundays", "girl 7", "downs", "under a fiver", "near cv6", "tile hill", "ASC", "cp", "year 9", "easter", "free", "no diagnosis",
     "without going through school", "wheelchair", "polish", "club", "this saturday", "not swimming", "isnt autistic",

@@ -7,6 +7,8 @@ from search.lib.analysis import tokens
 from search.parser import MEANING, parse_query
 from search.synonyms.defaults import read_default_groups
 
+pytestmark = pytest.mark.everyday
+
 
 @pytest.fixture(scope="module")
 def synonyms():

@@ -11,6 +11,8 @@ from search.documents import ALL_NEEDS, DAY_PARTS, FACETS, DocumentPlace, Point,
 from search.query import BACKFILL_THRESHOLD, PAGE_SIZE, Near, Preference, SearchRequest, literal_concepts
 from tests.search.support import brute_force
 
+pytestmark = pytest.mark.everyday
+
 CODES = {
     "need": ["autism", "adhd"],
     "day": ["monday", "saturday"],

@@ -161,6 +161,7 @@ def test_a_lonely_parent_is_not_offered_childline():
     assert respond("lonely mum coffee morning").helpline is None
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     "query",
     [

@@ -15,6 +15,8 @@ from search.pipeline.parameters import read_parameters
 from search.query import Preference, SearchRequest
 from search.semantic import embeddings
 
+pytestmark = pytest.mark.everyday
+
 
 def document(document_id: str, title: str, **more) -> SearchDocument:
     return SearchDocument(id=document_id, kind="service", url=f"/{document_id}/", title=title, **more)

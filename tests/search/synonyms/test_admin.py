@@ -40,7 +40,6 @@ def test_saving_publishes_and_shows_what_changed(client):
     assert "warm water" in page
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("published")
 def test_restoring_does_not_undo_a_change_made_since_the_page_was_opened(client):
     editor = signed_in(client, "Editor")

@@ -13,6 +13,7 @@ OLD = Group("grief", same=("death", "loss", "hospice"))
 NEW = Group("grief", same=("death", "mourning"), narrower=("hospice",))
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("stored", "expected"),
     [
@@ -42,6 +43,7 @@ def no_synonyms(db):
     SynonymVersion.objects.all().delete()
 
 
+@pytest.mark.everyday
 def test_an_upgrade_corrects_once_and_publishes_no_draft_changes(no_synonyms, monkeypatch):
     grief = SynonymGroup.objects.create(term="grief", same="death\nloss\nhospice")
     SynonymGroup.objects.create(term="forces", same="army")

@@ -1,10 +1,13 @@
 """Primary and secondary suppression."""
 
 import numpy as np
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
 from search.unmet_needs.report import MIN_PUBLISHED_COUNT, suppression_mask, with_margins
+
+pytestmark = pytest.mark.everyday
 
 cubes = st.tuples(st.integers(1, 3), st.integers(1, 4), st.integers(1, 4)).flatmap(
     lambda shape: st.lists(st.integers(0, 9), min_size=int(np.prod(shape)), max_size=int(np.prod(shape))).map(

@@ -156,6 +156,7 @@ def reader(django_user_model):
     return user
 
 
+@pytest.mark.everyday
 def test_report_can_be_viewed_and_exported(client, django_user_model):
     add_count(9, AUTISM)
     add_count(2, ("need", "adhd"), area="CV2")
@@ -182,6 +183,7 @@ def test_invalid_filters_are_ignored(client, django_user_model, asked):
     assert client.get(REPORT, asked).status_code == 200
 
 
+@pytest.mark.everyday
 def test_report_requires_permission(client, django_user_model):
     user = django_user_model.objects.create_user("other@example.org", password="a long enough one")
     user.user_permissions.set(Permission.objects.filter(codename="access_admin"))

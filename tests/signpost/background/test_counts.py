@@ -35,12 +35,14 @@ def test_counts_are_saved_although_nothing_else_happens(committed, monkeypatch):
     buffer.flush()  # waits for the thread's transaction
 
 
+@pytest.mark.everyday
 def test_counts_are_saved_when_the_process_exits():
     result = subprocess.run([sys.executable, "-c", EXIT_SCRIPT], cwd=ROOT, capture_output=True, text=True, check=True)
 
     assert result.stdout.strip() == "Counter({'last': 1})"
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(("error", "kept"), [(OperationalError, {"page": 2}), (ValueError, {})])
 def test_a_failed_save_is_retried_only_if_the_database_was_unavailable(db, caplog, error, kept):
     def fail(unsaved):
@@ -55,6 +57,7 @@ def test_a_failed_save_is_retried_only_if_the_database_was_unavailable(db, caplo
     assert "could not be saved" in caplog.text
 
 
+@pytest.mark.everyday
 def test_a_full_buffer_counts_only_the_keys_that_it_has(monkeypatch):
     monkeypatch.setattr(counts, "MAX_KEYS", 1)
     buffer = counts.CountBuffer(print)

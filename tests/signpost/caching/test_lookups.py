@@ -53,6 +53,7 @@ def test_every_kind_of_write_by_another_connection_is_seen():
         assert group_names() == expected
 
 
+@pytest.mark.everyday
 def test_a_result_survives_unrelated_and_empty_writes():
     first = group_names()
 

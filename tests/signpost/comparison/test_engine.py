@@ -5,6 +5,8 @@ from django.template.loader import render_to_string
 
 from signpost.comparison.engine import compare_html
 
+pytestmark = pytest.mark.everyday
+
 HEAD = ("Action", "Council", "NHS")
 
 

@@ -2,6 +2,8 @@ import pytest
 
 from signpost.comparison.word_diff import diff_words
 
+pytestmark = pytest.mark.everyday
+
 
 def test_a_rewritten_phrase_is_one_change():
     pieces = diff_words("Open every Monday morning here", "Open on Friday evenings here")

@@ -3,10 +3,13 @@
 import csv
 from io import StringIO
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
 from signpost.exports import csv_export
+
+pytestmark = pytest.mark.everyday
 
 
 @given(st.lists(st.lists(st.text(), min_size=2, max_size=2)))

@@ -20,6 +20,8 @@ from signpost.exports.word.template_upload import prepare_template
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.word.reader import read_word
 
+pytestmark = pytest.mark.everyday
+
 AGENDA = Outline("Agenda", "", (Heading("1. Apologies"),))
 
 

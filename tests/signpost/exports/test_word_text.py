@@ -14,6 +14,8 @@ from signpost.exports.outline import Bullets, Outline, Paragraph, Table
 from signpost.exports.page_text import prepare_text
 from signpost.word.reader import read_word
 
+pytestmark = pytest.mark.everyday
+
 
 def write(*parts):
     return to_docx.render(Outline("Strategy", "", parts, "Draft."), Letterhead("Anytown"))

@@ -155,6 +155,7 @@ def test_a_set_of_ticks_is_one_value():
     assert again.cleaned_data["value"] == ["b"]
 
 
+@pytest.mark.everyday
 def test_an_erased_name_is_not_put_back():
     typed = {"value": "Ask Mia Lee today."}
 

@@ -55,6 +55,7 @@ def build_table(*, caption="", cell=""):
     }
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     "build_block",
     [

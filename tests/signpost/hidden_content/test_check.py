@@ -16,6 +16,8 @@ from signpost.hidden_content.pdf import find_in_pdf
 from signpost.hidden_content.powerpoint import find_in_presentation
 from tests.signpost.hidden_content.support import read_case
 
+pytestmark = pytest.mark.everyday
+
 TEXT = "BT /F1 11 Tf 1 0 0 1 72 700 Tm [(The pupil is )-3(Jo Quern)] TJ ET"
 BOX = "140 697 45 13 re f*"
 

@@ -11,6 +11,8 @@ from signpost.hidden_content.pdf_canvas import Concealment
 from signpost.hidden_content.visible_text import read_visible_text
 from tests.signpost.hidden_content.support import build_pdf, show_text
 
+pytestmark = pytest.mark.everyday
+
 NAME = show_text("Jo Quern")
 BOX = "70 695 200 16 re f"
 PICTURE = "q 200 0 0 16 70 695 cm BI /W 1 /H 1 /BPC 8 /CS /G ID x EI Q"

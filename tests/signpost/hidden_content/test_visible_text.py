@@ -11,6 +11,8 @@ from signpost.hidden_content.visible_text import read_visible_text
 from signpost.inputs import limits
 from tests.signpost.hidden_content.support import build_pdf, read_case, show_text
 
+pytestmark = pytest.mark.everyday
+
 SHOWN = show_text("Shown", y=500)
 NAME = show_text("Jo Quern")
 BOX = "70 695 200 16 re f"

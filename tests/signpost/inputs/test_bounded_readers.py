@@ -9,6 +9,8 @@ from signpost.inputs import bounded_json, bounded_readers, limits
 from signpost.inputs.limits import MB, LimitError
 from tests.errors import raises_code
 
+pytestmark = pytest.mark.everyday
+
 
 @pytest.fixture
 def small_records(monkeypatch):

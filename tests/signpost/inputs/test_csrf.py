@@ -4,6 +4,8 @@ from django.urls import reverse
 
 from signpost.inputs.csrf import is_same_origin
 
+pytestmark = pytest.mark.everyday
+
 
 @pytest.mark.parametrize(
     ("headers", "expected"),

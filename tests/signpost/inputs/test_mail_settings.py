@@ -9,6 +9,8 @@ from django.core.exceptions import ImproperlyConfigured
 
 from tests.databases import ROOT
 
+pytestmark = pytest.mark.everyday
+
 
 def load_settings(**environment):
     with patch.dict(os.environ, environment):

@@ -14,6 +14,7 @@ from search.models import CrisisContact
 from signpost.inputs.phone import validate_phone
 
 
+@pytest.mark.everyday
 def test_possible_numbers_are_accepted():
     shipped = [row["phone"] for row in contact_rows() if row.get("phone")]
     typed = ["111 option 2", "016977 2345", "(01204) 61234", "+44 (0)113 496 0000", "0113 496 0000 (ext. 12)"]
@@ -24,6 +25,7 @@ def test_possible_numbers_are_accepted():
         assert field.clean(phone) == phone
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     "phone", ["tbc", "0113 222 440", "0113 222 440 x4", "01904 55155", "0113 496 00001", "496 0000"]
 )

@@ -4,6 +4,8 @@ from signpost.inputs.limits import LimitError
 from signpost.inputs.text import decode_html, read_text
 from tests.errors import raises_code
 
+pytestmark = pytest.mark.everyday
+
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le"])
 @pytest.mark.parametrize(

@@ -12,6 +12,7 @@ def read_index():
         return b"".join(block for (block,) in cursor.fetchall())
 
 
+@pytest.mark.everyday
 def test_the_prefix_names_wagtails_table():
     assert IndexEntry._meta.db_table == INDEX_TABLE_PREFIX
 

@@ -1,3 +1,4 @@
+import pytest
 from pytest_django.asserts import assertTemplateUsed
 
 MISSING = "/admin/collections/999999/"
@@ -7,6 +8,7 @@ def test_a_replaced_view_needs_admin_access(client, home):
     assert "login" in client.get(MISSING).url
 
 
+@pytest.mark.everyday
 def test_a_replaced_view_has_the_admins_404_page_and_is_not_stored(client, administrator, home):
     client.force_login(administrator)
 

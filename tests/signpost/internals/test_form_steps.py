@@ -1,6 +1,9 @@
+import pytest
 from django import forms
 
 from signpost.internals.form_steps import AfterFieldsMixin
+
+pytestmark = pytest.mark.everyday
 
 
 def test_the_step_runs_after_the_fields_and_before_clean():

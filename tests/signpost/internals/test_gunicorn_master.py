@@ -1,8 +1,6 @@
 import subprocess
 import sys
 
-import pytest
-
 from tests.databases import ROOT
 
 SCRIPT = """
@@ -37,7 +35,6 @@ master.run()
 """
 
 
-@pytest.mark.slow
 def test_the_master_calls_back_while_idle_and_before_its_web_process_stops():
     command = [sys.executable, "-u", "-c", SCRIPT]
 

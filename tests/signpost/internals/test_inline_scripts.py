@@ -19,6 +19,7 @@ def test_a_chooser_leaves_its_call(db):
     assert not html.script
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("widget", "kind"),
     [(widgets.AdminDateInput, "date"), (widgets.AdminDateTimeInput, "datetime"), (widgets.AdminTimeInput, "time")],

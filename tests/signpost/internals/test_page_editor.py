@@ -2,12 +2,15 @@
 
 from inspect import signature
 
+import pytest
 from django.urls import get_resolver
 from wagtail.admin.views.pages.edit import EditView
 from wagtail.admin.viewsets.pages import page_viewset_registry
 
 from cms.models import StandardPage, StrategyPage
 from signpost.internals.page_editor import CommentEmailsMixin
+
+pytestmark = pytest.mark.everyday
 
 
 def test_wagtail_has_the_method_that_the_mixin_replaces():

@@ -1,7 +1,10 @@
 import io
 
+import pytest
 from django.core.management import call_command
 from wagtail.contrib.redirects.models import Redirect
+
+pytestmark = pytest.mark.everyday
 
 
 def test_importing_redirects_skips_reserved_urls(db, tmp_path):

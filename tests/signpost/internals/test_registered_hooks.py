@@ -1,6 +1,9 @@
+import pytest
 from wagtail import hooks
 
 from signpost.internals.registered_hooks import replace_hook
+
+pytestmark = pytest.mark.everyday
 
 
 def test_only_the_named_function_is_replaced():

@@ -39,7 +39,6 @@ def download(client, administrator, home):
     return get
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("url", EXPORTS)
 def test_a_formula_is_escaped_in_csv(download, url):
     rows = csv.reader(io.StringIO(download(url, "csv", "=1+1").decode("utf-8-sig")))
@@ -47,7 +46,6 @@ def test_a_formula_is_escaped_in_csv(download, url):
     assert {cell for row in rows for cell in row if "1+1" in cell} == {"'=1+1"}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("url", EXPORTS)
 def test_a_formula_with_a_control_character_is_a_string_in_xlsx(download, url):
     sheet = load_workbook(io.BytesIO(download(url, "xlsx", "=1+1\x0b+2"))).active
@@ -56,6 +54,7 @@ def test_a_formula_with_a_control_character_is_a_string_in_xlsx(download, url):
     assert found == {("=1+1 +2", "s")}
 
 
+@pytest.mark.everyday
 def test_headings_are_escaped_and_numbers_are_not():
     class Export(SpreadsheetExportMixin):
         list_export = ["real"]

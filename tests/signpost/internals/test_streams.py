@@ -1,3 +1,4 @@
+import pytest
 from wagtail import blocks
 from wagtail.models import Page
 
@@ -17,6 +18,7 @@ class OtherValue(blocks.StreamValue):
     pass
 
 
+@pytest.mark.everyday
 def test_lazy_blocks_are_added_on_first_use():
     body = Body()
     assert not body.has_loaded

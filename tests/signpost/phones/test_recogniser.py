@@ -15,6 +15,8 @@ from localoffer.privacy.masking import contact_secrets
 from signpost.inputs.phone import validate_phone
 from signpost.phones.recogniser import has_full_number, normalize_numbers, to_dial_string
 
+pytestmark = pytest.mark.everyday
+
 
 @pytest.mark.parametrize(
     ("written", "rings"),

@@ -9,6 +9,8 @@ from signpost.photos.decoding import prepare_original
 from tests.errors import raises_code
 from tests.factories.files import blank_image, has_location, located_photo
 
+pytestmark = pytest.mark.everyday
+
 
 @pytest.mark.parametrize("name", ["IMG_1.HEIC", "IMG_1.heif", "IMG_1.jpg"])
 def test_heic_becomes_an_upright_jpeg_with_its_colours_and_no_location(name):

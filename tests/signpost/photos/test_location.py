@@ -13,6 +13,8 @@ from pypdf.generic import StreamObject
 from signpost.photos.location import remove_location
 from tests.factories.files import XMP, has_location, located_photo, pdf
 
+pytestmark = pytest.mark.everyday
+
 ROTATED = 6
 
 

@@ -81,6 +81,7 @@ def test_the_actions_error_is_shown_with_the_input(user):
     assert form["hours"].value() == "Never"
 
 
+@pytest.mark.everyday
 def test_a_blocking_error_replaces_the_form_and_refuses_a_post(user, contact):
     view = ContactView.as_view(validator=lambda contact, by: ["It is closed."])
 

@@ -6,6 +6,8 @@ from signpost.inputs.exceptions import UnreadableInputError
 from signpost.tables.cells import is_error_value
 from signpost.tables.reader import open_table
 
+pytestmark = pytest.mark.everyday
+
 
 def read(text):
     """Return the first cell of each row by line, and the lines that were reported."""

@@ -5,6 +5,8 @@ from openpyxl import Workbook
 
 from signpost.tables.workbook.rows import format_cell
 
+pytestmark = pytest.mark.everyday
+
 FIRST_OF_MARCH = datetime.combine(date(2024, 3, 1), time.min)
 
 

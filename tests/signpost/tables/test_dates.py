@@ -5,6 +5,8 @@ import pytest
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.tables.dates import date_parser, parse_uk_date
 
+pytestmark = pytest.mark.everyday
+
 
 @pytest.mark.parametrize(
     "text",

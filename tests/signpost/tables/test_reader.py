@@ -10,6 +10,8 @@ from signpost.tables.accents import warn_about_accents
 from signpost.tables.reader import open_table
 from tests.errors import raises_code
 
+pytestmark = pytest.mark.everyday
+
 TEXT = 'Title,Due date\r\n"Café, £5",2025-03-13\r\n'
 
 

@@ -11,6 +11,8 @@ from signpost.tables.workbook import trim
 from tests.errors import raises_code
 from tests.factories.workbooks import insert_xml, replace_xml, workbook
 
+pytestmark = pytest.mark.everyday
+
 URL = "https://otter.example.org/?a=1&b=2"
 
 

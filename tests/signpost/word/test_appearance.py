@@ -21,6 +21,8 @@ from tests.factories.word import (
     word_file,
 )
 
+pytestmark = pytest.mark.everyday
+
 RED = shading("FFC7CE")
 GREEN = shading("00B050")
 BLUE = shading("DEEAF6")

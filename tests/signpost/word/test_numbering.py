@@ -7,6 +7,8 @@ from signpost.errors import error_codes
 from signpost.word.reader import read_word
 from tests.factories.word import definition, in_list, instance, level, p, style, table, word_file
 
+pytestmark = pytest.mark.everyday
+
 REPORT = definition(level(0, "%1."), level(1, "%1.%2"), level(2, "(%3)", "lowerLetter"))
 
 

@@ -29,6 +29,8 @@ from tests.factories.word import (
     word_file,
 )
 
+pytestmark = pytest.mark.everyday
+
 END = field_step("end")
 
 

@@ -15,7 +15,6 @@ def open_brief(email):
     return client, BeautifulSoup(client.get(links[0]["href"]).content, "html.parser")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("email", ["chair@example.org", "member@example.org"])
 def test_it_holds_what_the_board_must_know_and_every_link_opens(demonstration, email):
     client, page = open_brief(email)

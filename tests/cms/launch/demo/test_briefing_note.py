@@ -2,7 +2,6 @@
 
 from io import StringIO
 
-import pytest
 from django.core.management import call_command
 from docx import Document as WordFile
 
@@ -47,7 +46,6 @@ PLAN_FACTS = (
 )
 
 
-@pytest.mark.slow
 def test_the_facts_come_from_the_data_and_not_the_narrative(demonstration, tmp_path):
     call_command("briefing_note", output=tmp_path / "note.docx", stdout=StringIO())
 

@@ -4,6 +4,8 @@ import pytest
 
 from cms.launch.demo.dates import resolve_text
 
+pytestmark = pytest.mark.everyday
+
 TUESDAY = date(2026, 11, 24)
 
 

@@ -29,6 +29,7 @@ URL = "/admin/set-up/launch/"
 OFFICER = {"name": "Mo Khan", "email": "mo@example.org", "post": "monitoring_officer"}
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("role", "own", "others"), [("Editor", "listings", "moderator"), ("Administrator", "editor", "starter_pages")]
 )

@@ -64,7 +64,6 @@ def test_value_that_postgresql_rejects_is_located(source, column, value):
     assert column in str(raised.value)
 
 
-@pytest.mark.slow
 @pytest.mark.older_release
 def test_release_1_site_moves_to_postgresql_and_is_upgraded(new_site, tmp_path, client):
     old = tmp_path / "old"

@@ -26,6 +26,7 @@ def write(path):
     path.write_text(path.name)
 
 
+@pytest.mark.everyday
 def test_archive_is_private_and_holds_only_what_cannot_be_rebuilt(site, settings, tmp_path):
     needed = ["checkpoints/1.txt", "imports/a.csv", "media/tmp.png", "template.docx"]
     for name in [*needed, "search.sqlite3", "static/site.css", "checkpoints/tmpab12"]:

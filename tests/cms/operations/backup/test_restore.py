@@ -42,7 +42,6 @@ def read_files():
     return {name: site_files.get_path(name).read_bytes() for name in names - {"checkpoints/last-check.json"}}
 
 
-@pytest.mark.slow
 def test_demo_site_is_the_same_after_a_restore(demonstration, tmp_path, client):
     checkpoints.get_or_create_key()
     checkpoints.issue()
@@ -61,7 +60,6 @@ def test_demo_site_is_the_same_after_a_restore(demonstration, tmp_path, client):
         assert client.get("/").status_code == 200
 
 
-@pytest.mark.slow
 @pytest.mark.only_on("postgresql")
 @pytest.mark.parametrize(("release", "entries"), [(2, 589), (3, 1086), (7, 1552), (8, 1594)])
 def test_an_earlier_releases_backup_is_restored(new_site, client, release, entries):

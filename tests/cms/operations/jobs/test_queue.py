@@ -78,6 +78,7 @@ def test_an_email_is_tried_for_a_day_and_never_waits_over_15_minutes(settings):
     assert sum(waits, timedelta()) > timedelta(hours=23)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("server", "attempts", "code"),
     [
@@ -119,6 +120,7 @@ def test_a_running_task_is_retried_only_once_its_worker_has_died():
     assert len(mail.outbox) == 1
 
 
+@pytest.mark.everyday
 def test_a_checkpoint_still_reports_a_failed_delivery(settings, tmp_path):
     settings.EMAIL_DELIVERY_BACKEND, settings.DATA_DIR = UNREACHABLE, tmp_path
     with pytest.raises(CommandError) as raised:

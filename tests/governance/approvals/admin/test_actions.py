@@ -19,7 +19,6 @@ def module_data(submitted_edition_data):
     return submitted_edition_data
 
 
-@pytest.mark.slow
 def test_a_minor_change_is_resubmitted_and_agreed(send_board, wellbeing, edition, submission, board_lead):
     making.decide(send_board, edition)
     making.decide(wellbeing, edition, Outcome.REFERRED_BACK)
@@ -37,7 +36,6 @@ def test_a_minor_change_is_resubmitted_and_agreed(send_board, wellbeing, edition
     assert passage.change_agreed_by == wellbeing.clerk
 
 
-@pytest.mark.slow
 def test_a_minor_change_is_found_material(send_board, wellbeing, edition, submission, board_lead):
     making.decide(send_board, edition)
     making.decide(wellbeing, edition, Outcome.REFERRED_BACK)

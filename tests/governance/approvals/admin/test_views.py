@@ -51,7 +51,6 @@ def test_the_clerk_is_told_why_they_cannot_submit(cast, edition):
     assert edition.state == EditionState.DRAFTING
 
 
-@pytest.mark.slow
 def test_page_links_to_scheduling_when_there_is_no_meeting(cast, edition):
     approval_rounds.submit(cast, edition)
 

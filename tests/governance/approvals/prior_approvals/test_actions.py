@@ -161,6 +161,7 @@ def test_a_plan_imports_its_tracker_until_a_round_opens(send_board, client, date
         import_tracker(year, send_board)
 
 
+@pytest.mark.everyday
 def test_a_plan_leads_to_a_revision_and_to_next_years_plan(send_board):
     year = publish(send_board, "action_plan").edition.plan_year
     import_tracker(year, send_board)

@@ -14,7 +14,6 @@ __all__ = ["module_data"]  # imported fixtures
 pytestmark = pytest.mark.django_db
 
 
-@pytest.mark.slow
 def test_a_row_of_any_kind_is_shown_with_its_history(cast, decision):
     work_programme.plan_item(body=cast.board, title="Transport", by=cast.clerk)
     auditor = accounts.signed_in("Auditor")

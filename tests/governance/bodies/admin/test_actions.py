@@ -21,7 +21,6 @@ def module_data(submitted_edition_data):
     return submitted_edition_data
 
 
-@pytest.mark.slow
 def test_public_name_is_editable_unless_withheld(send_board, board_clerk, monitoring):
     seat = making.member(send_board.body, Seat.COUNCILLOR, "Ada Lovelace")
     submit_action(board_clerk, "membership", seat, "edit", public_form="name")
@@ -66,7 +65,6 @@ def test_voting_rights_are_editable_until_used(send_board, board_clerk):
     )
 
 
-@pytest.mark.slow
 def test_appointment_and_membership_can_be_reassigned(send_board, board_clerk):
     """Ending them instead would leave the wrong person with access until the end of the day."""
     wrong, meant = making.person("Ada Lovelace"), making.person("Ada Lovelock")
@@ -88,7 +86,6 @@ def test_appointment_and_membership_can_be_reassigned(send_board, board_clerk):
     )
 
 
-@pytest.mark.slow
 def test_terms_are_editable_until_used(db):
     """The error is found at the first meeting under the new terms."""
     forum = making.board("Forum", rule={"at_least": 7}, seats=(Seat.NHS, Seat.SCHOOL))

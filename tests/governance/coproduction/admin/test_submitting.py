@@ -2,7 +2,6 @@
 
 from datetime import timedelta
 
-import pytest
 from django.urls import reverse
 from django.utils import timezone
 
@@ -59,7 +58,6 @@ def test_a_reason_is_not_shown_with_a_later_submission(cast, edition):
     assert selectors.get_gap(first).reason == REASON
 
 
-@pytest.mark.slow
 def test_the_reason_typed_at_submission_reaches_the_board(cast, lead, clerk, client, edition):
     url = reverse("governance_admin:edition-submit", args=[edition.pk])
     assert "Not yet engaged: Children" in lead.get(reverse("governance_admin:edition", args=[edition.pk])).text

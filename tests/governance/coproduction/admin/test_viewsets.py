@@ -2,7 +2,6 @@
 
 from datetime import timedelta
 
-import pytest
 from django.urls import reverse
 from django.utils import timezone
 
@@ -41,7 +40,6 @@ def test_a_bad_engagement_is_shown_again_with_its_errors(lead, edition):
     assert not edition.engagements.exists()
 
 
-@pytest.mark.slow
 def test_the_lead_officer_keeps_the_record_from_the_admin(lead, edition):
     group = StakeholderGroup.objects.get(name="Health")
     engagement = {"group": group.pk, "method": "meeting", "held_on": timezone.localdate(), "number_reached": 12}
@@ -54,7 +52,6 @@ def test_the_lead_officer_keeps_the_record_from_the_admin(lead, edition):
     assert not selectors.get_record(edition)
 
 
-@pytest.mark.slow
 def test_an_auditor_reads_the_record_and_changes_nothing(edition, theme):
     auditor = accounts.signed_in("Auditor")
 

@@ -48,6 +48,7 @@ def test_consultation_neither_publishes_nor_submits_the_draft(client, edition, c
     assert client.get(edition.document.get_absolute_url()).status_code == 404
 
 
+@pytest.mark.everyday
 def test_sections_follow_the_headings():
     pin = Pin(html="<p>Summary</p><h2>Health &amp; care</h2><h3>Detail</h3><h2>Money</h2><p>Costs</p>")
 
@@ -61,7 +62,6 @@ def test_scheduled_and_cancelled_consultations_are_not_public(cast, edition, con
     assert not Consultation.objects.public().exists()
 
 
-@pytest.mark.slow
 def test_exempt_draft_is_removed_from_public_view(client, cast, edition, consultation):
     privacy = Privacy(access=Access.NOT_FOR_PUBLICATION, closed_reason="Prices")
     submit_actions.submit_edition(edition=edition, route=cast.route, privacy=privacy, public_title="X", by=cast.lead)
@@ -75,7 +75,6 @@ def test_exempt_draft_is_removed_from_public_view(client, cast, edition, consult
         consultations.create_consultation(edition=edition, by=cast.lead, **consultation_details(8, 9))
 
 
-@pytest.mark.slow
 def test_attachments_are_public_only_through_the_consultation(client, cast):
     edition = approval_rounds.draft(cast, slug="2027", attachment=approval_rounds.document())
     consultation = consultations.create_consultation(edition=edition, by=cast.lead, **consultation_details())
@@ -86,7 +85,6 @@ def test_attachments_are_public_only_through_the_consultation(client, cast):
     assert client.get(edition.get_absolute_url() + path).status_code == 404
 
 
-@pytest.mark.slow
 def test_boards_can_approve_a_draft_that_was_consulted_on_between_meetings(client, cast, edition, consultation):
     approval_rounds.submit(cast, edition)
     approval_rounds.decide(cast, edition)
@@ -147,6 +145,7 @@ def test_results_wait_for_the_closing_date_and_moderation(client, cast, consulta
     assert client.get(f"{consultation.get_absolute_url()}results/").status_code == 404
 
 
+@pytest.mark.everyday
 def test_results_show_only_approved_text_and_answered_themes(client, cast, edition, consultation, days_later):
     answered, unanswered = (
         coproduction.save_theme(edition=edition, title=title, you_said="Feedback", engagements=[], by=cast.lead)

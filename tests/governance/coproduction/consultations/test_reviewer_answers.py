@@ -265,7 +265,6 @@ def test_a_promise_shows_its_date_and_says_when_it_is_late(cast, consultation, r
     assert "(overdue)" in read(reviewer.get_private_url())
 
 
-@pytest.mark.slow
 def test_the_changed_section_is_shown_once_its_text_is_public(cast, edition, reviewer, theme, sent):
     rewrite(cast, edition, CHANGED_TEXT)
     answers.publish_answer(theme=theme, you_said="People wanted things to do.", by=cast.lead)
@@ -281,7 +280,6 @@ def test_the_changed_section_is_shown_once_its_text_is_public(cast, edition, rev
         assert CHANGED_TEXT in shown
 
 
-@pytest.mark.slow
 def test_a_board_paper_is_quoted_only_if_it_can_have_the_change(cast, edition, reviewer, theme, sent):
     rewrite(cast, edition, CHANGED_TEXT)
     submission = approval_rounds.submit(cast, edition)

@@ -198,7 +198,6 @@ TAMPERING = [
 ]
 
 
-@pytest.mark.slow
 def test_tampering_is_reported(send_board, edition):
     decision = decide(send_board, edition)
 
@@ -230,7 +229,6 @@ UNREADABLE = [
 ]
 
 
-@pytest.mark.slow
 @pytest.mark.only_on("sqlite", reason="PostgreSQL takes no such values")
 def test_unreadable_values_are_reported(send_board, edition, tmp_path):
     decide(send_board, edition)
@@ -306,7 +304,6 @@ def test_altered_attachment_is_reported(send_board, submission):
     storage.path(sha256).unlink()
 
 
-@pytest.mark.slow
 def test_altered_page_is_a_difference_not_a_failure(in_force):
     page = Page.objects.get(pk=in_force.page_id).specific
     type(page).objects.filter(pk=page.pk).update(summary="Every child is charged.")
@@ -339,7 +336,6 @@ def test_independent_verifier_accepts_export(in_force, tmp_path):
     assert verify.check(data, checkpoint=chain.head().hash).findings == []
 
 
-@pytest.mark.slow
 def test_any_flipped_byte_is_detected(send_board, tmp_path):
     data = export_ledger(tmp_path)
 
@@ -353,6 +349,7 @@ def test_any_flipped_byte_is_detected(send_board, tmp_path):
     flip()
 
 
+@pytest.mark.everyday
 def test_an_entry_without_its_payload_is_exported_as_withheld(send_board, tmp_path):
     execute_without_triggers("governance_ledgerpayload", "DELETE FROM governance_ledgerpayload WHERE entry_id = 2")
 
@@ -425,6 +422,7 @@ class TestCommand:
         assert lines[0].endswith(": clause.")
         assert "broken, 1 finding." in lines[-1]
 
+    @pytest.mark.everyday
     def test_export(self, send_board, capsys, tmp_path):
         file = tmp_path / "out.ndjson"
 

@@ -171,7 +171,6 @@ class TestDecisionProof:
         other = line.replace("ledger ", "ledger 1", 1)
         assert verify.main([*checks[:-1], other]) != verify.EXIT_OK
 
-    @pytest.mark.slow
     def test_no_proof_for_checkpoint_that_does_not_cover_entry(self, client, decision):
         checkpoints.issue()
         url = reverse("governance:decision-json", args=[decision.pk])
@@ -189,7 +188,6 @@ class TestDecisionProof:
         assert program in page
         assert b"".join(client.get(program).streaming_content) == Path(verify.__file__).read_bytes()
 
-    @pytest.mark.slow
     def test_every_decision_on_route_verifies(self, client, send_board, wellbeing, edition, decision):
         settle(send_board, decision)
         decide(wellbeing, edition)

@@ -205,7 +205,6 @@ class TestInstallation:
 class TestDeclaredActor:
     """Writes need a declared actor, and deletes are rejected."""
 
-    @pytest.mark.slow
     @pytest.mark.parametrize(
         "statement",
         [
@@ -230,7 +229,6 @@ class TestDeclaredActor:
         with pytest.raises(DatabaseError, match="is part of the record"):
             sql(statement)
 
-    @pytest.mark.slow
     def test_delete_is_rejected_even_with_actor(self, send_board):
         marked_text.create_marked_rows(send_board)
         filled = [model for model in ledger_registry.mutable_models() if model._base_manager.exists()]
@@ -241,7 +239,6 @@ class TestDeclaredActor:
             with refused, transaction.atomic(), actors.declare_actor("person:1"):
                 sql(f'DELETE FROM "{model._meta.db_table}"')
 
-    @pytest.mark.slow
     def test_append_only_insert_without_actor_is_rejected(self, send_board):
         decision = marked_text.create_marked_rows(send_board)[0]
 

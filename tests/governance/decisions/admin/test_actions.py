@@ -77,7 +77,6 @@ def test_decision_is_confirmed_from_signed_sheet(send_board):
     assert Decision.records.get(pk=decision.pk).confirmation.sheet.name == "signed.pdf"
 
 
-@pytest.mark.slow
 def test_amend_in_meeting_and_after_the_decision(send_board, wellbeing, edition, submission, board_lead):
     agenda_item = making.item(send_board, submission)
     submit_action(board_lead, "item", agenda_item, "amend")
@@ -90,7 +89,6 @@ def test_amend_in_meeting_and_after_the_decision(send_board, wellbeing, edition,
     assert edition.pins.filter(amends=amended).exists()
 
 
-@pytest.mark.slow
 def test_deferred_amendment_is_not_preselected_at_next_meeting(send_board, edition, submission):
     first = making.item(send_board, submission)
     amended = amend.amend_in_meeting(agenda_item=first, by=send_board.lead)
@@ -105,7 +103,6 @@ def test_deferred_amendment_is_not_preselected_at_next_meeting(send_board, editi
     assert chosen not in again
 
 
-@pytest.mark.slow
 def test_earlier_decisions_are_labelled_with_date_and_item(send_board):
     decided = [
         making.settle(send_board, making.record(send_board, making.item(send_board, days_ago=days)))
@@ -122,7 +119,6 @@ def _get_item_form(agenda_item, board_clerk):
     return signed_in(board_clerk, "Governance officer").get(page, {"item": agenda_item.pk}).content.decode()
 
 
-@pytest.mark.slow
 def test_override_is_requested_and_approved_by_different_officers(send_board, board_clerk):
     agenda_item = making.item(send_board)
     other = making.person("Another officer", signs_in=True)
@@ -143,7 +139,6 @@ def test_override_is_requested_and_approved_by_different_officers(send_board, bo
     assert (override.asked_by, override.agreed_by) == (send_board.clerk, other)
 
 
-@pytest.mark.slow
 def test_individual_executive_decision_is_recorded_corrected_and_confirmed():
     """A key decision with its statutory notice, conflicts and dispensations, and a condition."""
     executive = making.cabinet()
@@ -211,7 +206,6 @@ def test_individual_executive_decision_is_recorded_corrected_and_confirmed():
     assert Decision.records.get(pk=decision.pk).confirmation.confirmed_by == councillor
 
 
-@pytest.mark.slow
 def test_submitted_edition_is_decided_between_meetings(send_board, board_clerk, submission):
     offered = officers.text(board_clerk.get(action_url("body", send_board.body, "decide")))
     assert str(submission.passage.edition) in offered

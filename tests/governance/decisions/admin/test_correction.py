@@ -156,7 +156,6 @@ def test_nothing_is_saved_if_the_decision_changed_meanwhile(clerk, send_board, i
     assert Decision.records.count() == count
 
 
-@pytest.mark.slow
 def test_void_outcome_is_offered_only_after_delegated_decision(clerk, send_board):
     listed = item(send_board)
     url = get_item_url(listed)

@@ -90,7 +90,6 @@ def test_a_decision_between_meetings_needs_a_reason_for_a_missing_implication(se
     ]
 
 
-@pytest.mark.slow
 def test_discharging_a_condition_at_a_meeting_without_papers_needs_a_reason(send_board, edition, submission):
     condition = making.decide(send_board, edition, Outcome.APPROVED_WITH_CONDITIONS).conditions.get()
     data = {"agenda_item": making.item(send_board).pk, "is_met": "approved", "wording": "Met.", "evidence": "A letter."}

@@ -23,7 +23,6 @@ def module_data(quorate_board_data):
     return quorate_board_data
 
 
-@pytest.mark.slow
 def test_the_clerk_is_told_of_a_chair_whose_account_has_no_role(clerk, item):
     recorded = clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_data(item), follow=True)
 
@@ -44,7 +43,6 @@ def test_the_clerk_records_and_the_chair_confirms(cast, clerk, item):
     assert Decision.records.confirmed_or_imported().get() == decision
 
 
-@pytest.mark.slow
 def test_the_clerk_is_told_that_nobody_can_confirm_where_there_is_no_chair(cast, clerk, item):
     appointments.end(
         dated=cast.chair.appointments.get(body=cast.board), on=timezone.localdate() - timedelta(days=1), by=BY
@@ -58,7 +56,6 @@ def test_the_clerk_is_told_that_nobody_can_confirm_where_there_is_no_chair(cast,
     assert shown.count("does not currently have a chair") == 2
 
 
-@pytest.mark.slow
 def test_the_clerk_is_told_that_the_chair_confirms(cast, clerk, item):
     clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_data(item))
 

@@ -130,7 +130,6 @@ def test_non_suspensive_condition_does_not_block(send_board, wellbeing, edition,
     assert pending_submission(edition).body == wellbeing.body
 
 
-@pytest.mark.slow
 def test_edition_page_links_to_blocking_condition(send_board, edition, submission):
     recorded_condition = approved_with(send_board, edition, suspensive=True)
 
@@ -144,7 +143,6 @@ def test_edition_page_links_to_blocking_condition(send_board, edition, submissio
     assert Job.CONFIRM.button not in now
 
 
-@pytest.mark.slow
 def test_two_suspensive_conditions_must_both_be_met(send_board, wellbeing, edition, submission):
     one = condition(suspensive=True, discharging=Condition.Discharging.CHAIR)
     decision = decide(send_board, edition, CONDITIONS, conditions=[one, one])
@@ -156,7 +154,6 @@ def test_two_suspensive_conditions_must_both_be_met(send_board, wellbeing, editi
     assert pending_submission(edition).body == wellbeing.body
 
 
-@pytest.mark.slow
 def test_suspensive_condition_at_last_stage_blocks_adoption(send_board, wellbeing, edition, submission):
     decide(send_board, edition)
     recorded_condition = approved_with(wellbeing, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
@@ -322,7 +319,6 @@ def test_condition_is_met_once_on_confirmation(send_board, edition, submission):
     assert_rejected("condition_closed", conditions.discharge_condition, **recording | {"condition": recorded_condition})
 
 
-@pytest.mark.slow
 def test_rejected_evidence_leaves_condition_open(send_board, edition, submission):
     recorded_condition = approved_with(send_board, edition, discharging=Condition.Discharging.CHAIR)
 
@@ -335,7 +331,6 @@ def test_rejected_evidence_leaves_condition_open(send_board, edition, submission
     assert recorded_condition.state == ConditionState.MET
 
 
-@pytest.mark.slow
 def test_text_amended_for_condition_replaces_original(send_board, wellbeing, edition, submission):
     recorded_condition = approved_with(send_board, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
     write(edition, "Every child is heard, at a cost that is agreed.", author=send_board.lead)
@@ -350,7 +345,6 @@ def test_text_amended_for_condition_replaces_original(send_board, wellbeing, edi
     assert integrity.verify().is_whole
 
 
-@pytest.mark.slow
 def test_cannot_amend_after_next_stage_is_reached(send_board, wellbeing, edition, submission):
     recorded_condition = approved_with(send_board, edition, suspensive=False)
     write(edition, "Every child is heard, at a cost that is agreed.", author=send_board.lead)
@@ -371,7 +365,6 @@ def test_register_lists_due_and_overdue_conditions(send_board, edition, submissi
     assert not decision_selectors.confirmed_conditions()
 
 
-@pytest.mark.slow
 def test_withdrawn_edition_has_no_open_conditions(send_board, edition, submission):
     """They no longer block erasing their owner either."""
     treasurer = person("The treasurer")
@@ -385,7 +378,6 @@ def test_withdrawn_edition_has_no_open_conditions(send_board, edition, submissio
     assert erasure_blockers.still_needed_errors(treasurer) == []
 
 
-@pytest.mark.slow
 def test_material_resubmission_drops_open_conditions(send_board, wellbeing, route, edition, submission):
     approved_with(send_board, edition)
     decide(wellbeing, edition, Outcome.REFERRED_BACK)
@@ -397,7 +389,6 @@ def test_material_resubmission_drops_open_conditions(send_board, wellbeing, rout
     assert not decision_selectors.confirmed_conditions()
 
 
-@pytest.mark.slow
 def test_rerecording_lapses_conditions(send_board, item):
     first = record(send_board, item, CONDITIONS)
 
@@ -407,7 +398,6 @@ def test_rerecording_lapses_conditions(send_board, item):
     assert first.conditions.get().state == ConditionState.LAPSED
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("kind", [Decision.Kind.RESCISSION, Decision.Kind.CORRECTION])
 def test_reversing_discharge_reopens_condition(send_board, edition, submission, kind):
     recorded_condition = approved_with(send_board, edition, suspensive=False, discharging=Condition.Discharging.CHAIR)
@@ -425,7 +415,6 @@ def test_reversing_discharge_reopens_condition(send_board, edition, submission, 
     assert integrity.verify().is_whole
 
 
-@pytest.mark.slow
 def test_correcting_discharge_keeps_amended_text(send_board, wellbeing, submission):
     edition = submission.passage.edition
     decide(send_board, edition)
@@ -440,7 +429,6 @@ def test_correcting_discharge_keeps_amended_text(send_board, wellbeing, submissi
     assert approval_status.public_pin(Edition.objects.get(pk=edition.pk)) == amended
 
 
-@pytest.mark.slow
 def test_suspensive_condition_cannot_reopen_after_edition_advances(send_board, edition, submission):
     recorded_condition = approved_with(send_board, edition, suspensive=True, discharging=Condition.Discharging.CHAIR)
     taking_back = {
@@ -452,7 +440,6 @@ def test_suspensive_condition_cannot_reopen_after_edition_advances(send_board, e
     assert_rejected("condition_cannot_reopen", record, before=send_board, agenda_item=item(send_board), **taking_back)
 
 
-@pytest.mark.slow
 def test_earlier_texts_condition_blocks_neither_edition_nor_erasure(send_board, route, edition, submission):
     recorded_condition = approved_with(send_board, edition, suspensive=True)
     assert recorded_condition.text in describe_steps(edition)

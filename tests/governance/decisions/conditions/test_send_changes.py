@@ -144,7 +144,6 @@ def test_a_refused_version_is_not_used_by_the_next_sign_off(send_board, edition)
     assert_rejected("unchanged_reason_required", record_sign_off, board=send_board, decision=decision)
 
 
-@pytest.mark.slow
 def test_a_change_asked_for_after_the_last_board_approved_returns_to_that_board(send_board, wellbeing, edition):
     decide(send_board, edition)
     at_meeting = item(wellbeing, pending_submission(edition))

@@ -43,7 +43,6 @@ def test_conditions_appear_in_heading_and_list(client, send_board, item):
     assert "cannot come into force until this is met." in page
 
 
-@pytest.mark.slow
 def test_decision_shows_bodys_name_at_the_time(client, send_board, item):
     decision = making.record(send_board, item)
     send_board.body.name = "Inclusion Board"
@@ -83,7 +82,6 @@ def test_decision_links_to_its_papers(client, send_board, settings, tmp_path):
     assert f'href="{decision.get_absolute_url()}">Approved</a>' in client.get(paper).content.decode()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("published_first", "named"), [(True, 1), (False, 2)])
 def test_decision_lists_the_paper_version_the_body_saw(client, send_board, published_first, named):
     """If no version was published before the meeting, the corrected paper is listed."""
@@ -124,7 +122,6 @@ def test_downloaded_record_contains_the_decided_text(client, send_board, edition
     assert decision.pin.html in text.read_text()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_withheld", [True, False])
 def test_a_downloaded_record_without_a_text_is_checked_all_the_same(
     client, send_board, edition, tmp_path, capsys, is_withheld
@@ -158,6 +155,7 @@ def test_votes_are_shown(client, send_board):
     assert "2 for, 1 against, 0 abstained." in page
 
 
+@pytest.mark.everyday
 def test_interest_does_not_name_anonymous_member(client, send_board):
     member = making.member(send_board.body, Seat.PARENT_CARER, "Rowan Ash")
     assert member.public_form == Membership.PublicForm.SEAT
@@ -173,7 +171,6 @@ def test_interest_does_not_name_anonymous_member(client, send_board):
     assert "trustee" not in page
 
 
-@pytest.mark.slow
 def test_a_decision_leads_to_the_document_also_while_its_edition_is_a_draft_again(client, send_board, edition):
     referral = making.decide(send_board, edition, Outcome.REFERRED_BACK)
     document = edition.document.get_absolute_url()
@@ -182,7 +179,6 @@ def test_a_decision_leads_to_the_document_also_while_its_edition_is_a_draft_agai
     assert client.get(document).status_code == 200
 
 
-@pytest.mark.slow
 def test_what_changed_since_its_own_last_decision_is_shown_as_text(client, send_board, route, edition):
     referral = making.decide(send_board, edition, Outcome.REFERRED_BACK)
     making.write(edition, "Every child is heard, at home and at school.", author=send_board.lead)

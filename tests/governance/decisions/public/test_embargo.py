@@ -88,7 +88,6 @@ def set_publishing(board, publishing):
     terms.change_publishing(terms=board.body.terms.get(), publishing=publishing, by=board.clerk)
 
 
-@pytest.mark.slow
 def test_a_wrong_outcome_that_is_fixed_before_confirmation_is_never_public(client, send_board, item, tmp_path):
     conditions = [making.condition(text=SLIP)]
     slip = making.record(send_board, item, Outcome.APPROVED_WITH_CONDITIONS, wording=SLIP, conditions=conditions)
@@ -107,7 +106,6 @@ def test_a_wrong_outcome_that_is_fixed_before_confirmation_is_never_public(clien
     assert verify.main([str(tmp_path / "ledger.jsonl")]) == 0
 
 
-@pytest.mark.slow
 def test_wrong_attendance_that_is_fixed_before_confirmation_is_never_public(client, send_board, item, tmp_path):
     def exported_states():
         entries = map(json.loads, export_ledger(tmp_path).splitlines())
@@ -130,7 +128,6 @@ def test_wrong_attendance_that_is_fixed_before_confirmation_is_never_public(clie
     assert exported_states() == ["present", "apologies"]
 
 
-@pytest.mark.slow
 def test_staff_see_the_decision_and_that_it_is_not_public(send_board, item):
     clerk = officers.signed_in(send_board.clerk, role=officers.GROUPS["clerk"])
     item_url = get_item_url(item)
@@ -185,7 +182,6 @@ def test_minutes_publish_and_index_only_the_current_version(send_board, item, mo
     assert set(Decision.records.published()) == {current, later}
 
 
-@pytest.mark.slow
 def test_a_correction_to_a_confirmed_decision_waits_despite_published_minutes(client, send_board, item):
     decision = making.settle(send_board, making.record(send_board, item))
     publish_minutes(send_board, item.meeting)
@@ -195,7 +191,6 @@ def test_a_correction_to_a_confirmed_decision_waits_despite_published_minutes(cl
     assert "zeppelin" not in read_public_site(client, item)
 
 
-@pytest.mark.slow
 def test_every_correction_after_publication_is_listed(client, send_board, item):
     decision = fix(send_board, making.record(send_board, item, wording=SLIP), wording=making.WORDING)
     publish_minutes(send_board, item.meeting)
@@ -215,7 +210,6 @@ def test_every_correction_after_publication_is_listed(client, send_board, item):
         assert f"Corrected on {first} and {second}" in client.get(url).text
 
 
-@pytest.mark.slow
 def test_a_date_corrected_before_publication_is_not_announced_on_the_decision(client, send_board, item):
     decision = making.record(send_board, item)
     starts_at = item.meeting.starts_at - timedelta(days=1)
@@ -229,7 +223,6 @@ def test_a_date_corrected_before_publication_is_not_announced_on_the_decision(cl
     assert CORRECTED_ON not in page
 
 
-@pytest.mark.slow
 def test_the_notice_leaves_out_an_item_that_is_still_unconfirmed(client, send_board):
     first = making.item(send_board, held=False)
     second = agenda.list_item(meeting=first.meeting, title="Transport", by=send_board.clerk)
@@ -243,7 +236,6 @@ def test_the_notice_leaves_out_an_item_that_is_still_unconfirmed(client, send_bo
     assert SLIP not in notice
 
 
-@pytest.mark.slow
 def test_the_route_does_not_give_an_earlier_deferral_as_the_outcome(send_board, item, edition):
     making.settle(send_board, making.record(send_board, item, Outcome.DEFERRED))
     making.record(send_board, making.item(send_board, making.pending_submission(edition)))
@@ -252,7 +244,6 @@ def test_the_route_does_not_give_an_earlier_deferral_as_the_outcome(send_board, 
     assert route_steps.get_route_steps(edition)[0].detail == "Outcome not published yet"
 
 
-@pytest.mark.slow
 def test_the_forward_plan_links_to_a_decision_once_it_is_published(client):
     cabinet = making.board("Cabinet", kind=LegalKind.EXECUTIVE, publishing=Terms.Publishing.CONFIRMED)
     planned = forward_plan.plan_decision(
@@ -275,7 +266,6 @@ def test_the_forward_plan_links_to_a_decision_once_it_is_published(client):
     assert decision.get_absolute_url() in client.get("/forward-plan/").text
 
 
-@pytest.mark.slow
 def test_a_decision_voided_before_publication_is_never_public(send_board):
     decision = making.decide_between_meetings(
         body=send_board.body,
@@ -295,7 +285,6 @@ def test_a_decision_voided_before_publication_is_never_public(send_board):
     assert not Decision.records.published().exists()
 
 
-@pytest.mark.slow
 def test_changing_the_terms_neither_hides_nor_reveals_anything(client, send_board, item):
     waiting = making.record(send_board, item)
     set_publishing(send_board, Terms.Publishing.RECORDED)

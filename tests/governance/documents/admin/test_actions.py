@@ -22,7 +22,6 @@ def module_data(submitted_edition_data):
     return submitted_edition_data
 
 
-@pytest.mark.slow
 def test_an_edition_is_submitted_in_private_and_opened_later(board_lead, send_board, monitoring):
     edition, route = making.draft(send_board, slug="2030"), making.route(send_board)
     url = action_url("edition", edition, "submit-privately")
@@ -51,7 +50,6 @@ def test_submitting_a_draft_that_a_colleague_has_submitted_gives_back_the_typed_
     assert f'action="{url}"' not in refused.text
 
 
-@pytest.mark.slow
 def test_edit_document_and_edition_details(send_board, wellbeing, submission, edition, board_lead):
     said = {"title": edition.title, "period": edition.period, "period_ends": "2029-12-31"}
     submit_action(board_lead, "edition", edition, "edit", **said)
@@ -67,7 +65,6 @@ def test_edit_document_and_edition_details(send_board, wellbeing, submission, ed
     submit.return_to_draft(edition=edition, reason="It is theirs now.", by=wellbeing.lead)
 
 
-@pytest.mark.slow
 def test_a_review_is_set_begun_and_ended(send_board, wellbeing, edition, board_lead):
     making.decide(send_board, edition)
     making.decide(wellbeing, edition)

@@ -14,7 +14,6 @@ def module_data(evidence_data):
     return evidence_data
 
 
-@pytest.mark.slow
 def test_a_finding_is_published_with_its_public_indicators(board_lead, client, jsna):
     shown, hidden, dropped = (
         making.save_without_ledger(Indicator(slug=slug, title=slug, is_public=slug != "private-series"))
@@ -35,7 +34,6 @@ def test_a_finding_is_published_with_its_public_indicators(board_lead, client, j
     assert "dropped-series" not in page
 
 
-@pytest.mark.slow
 def test_a_sef_already_in_force_gets_judgements_and_then_needs_a_reason_to_change_one(board_lead, client, initial_data):
     sef = initial_data["sef"]
     criterion = initial_data["criterion"].pk
@@ -54,7 +52,6 @@ def test_a_sef_already_in_force_gets_judgements_and_then_needs_a_reason_to_chang
     assert sef.judgements.get().history.count() == 2
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("given", "missing"), [("rating", "reasons"), ("reasons", "rating")])
 def test_half_a_judgement_is_sent_back(board_lead, initial_data, given, missing):
     criterion = initial_data["criterion"].pk
@@ -63,7 +60,6 @@ def test_half_a_judgement_is_sent_back(board_lead, initial_data, given, missing)
     assert response.context["form"].has_error(f"{missing}_{criterion}", "required")
 
 
-@pytest.mark.slow
 def test_an_officer_links_evidence_and_the_priority_page_says_what_is_superseded(
     board_lead, client, initial_data, priority, finding
 ):
@@ -81,7 +77,6 @@ def test_an_officer_links_evidence_and_the_priority_page_says_what_is_superseded
     assert selectors.get_priority_evidence(priority) == []
 
 
-@pytest.mark.slow
 def test_a_national_document_can_be_superseded_by_a_later_one(board_lead, priority):
     details = {"publisher": "Department for Education", "by": BY}
     review = actions.save_national_document(title="Review", published_year=2022, **details)
@@ -101,7 +96,6 @@ def test_removing_a_finding_removes_its_citations(board_lead, jsna, priority, fi
     assert selectors.get_priority_evidence(priority) == []
 
 
-@pytest.mark.slow
 def test_a_criterion_number_is_used_once(board_lead):
     response = board_lead.post(reverse("criteria_admin:add"), {"number": 99, "title": "Another"})
     assert response.context["form"].has_error("number", "duplicate")

@@ -75,7 +75,6 @@ def test_a_percentage_of_140_and_a_second_value_are_refused_beside_their_fields(
     assert indicator.readings.get().value == 50
 
 
-@pytest.mark.slow
 def test_an_upload_is_previewed_then_imported_and_its_choices_are_remembered(lead, tmp_path):
     indicator = actions.save_indicator(indicator=Indicator(slug="plans", title="Plans"), by=BY)
 

@@ -15,7 +15,6 @@ def module_data(quorate_board_data):
     return quorate_board_data
 
 
-@pytest.mark.slow
 def test_actions_referrals_and_work_come_from_an_item(cast, clerk, item):
     post_action(clerk, item, "action", text="Ask the schools.", owner_title="Head of SEND")
     post_action(clerk, item, "refer", to=cast.wellbeing.pk, note="For a view")

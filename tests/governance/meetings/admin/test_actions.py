@@ -25,7 +25,6 @@ def module_data(quorate_board_data):
     return quorate_board_data
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("name", "code"), [("inquorate", "meeting_not_started"), ("adjourn", "meeting_not_held")])
 def test_an_unavailable_action_is_not_offered_and_its_page_says_why(clerk, upcoming_meeting, name, code):
     url = reverse("governance_admin:act", args=["meeting", upcoming_meeting.pk, name])
@@ -34,7 +33,6 @@ def test_an_unavailable_action_is_not_offered_and_its_page_says_why(clerk, upcom
     assert [error.code for error in clerk.get(url).context["blocking_errors"]] == [code]
 
 
-@pytest.mark.slow
 def test_a_cancelled_meeting_is_relisted_from_its_main_button(cast, clerk, upcoming_meeting):
     post_action(clerk, upcoming_meeting, "cancel", reason="Snow")
     following = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=60), by=cast.clerk)
@@ -49,7 +47,6 @@ def test_a_cancelled_meeting_is_relisted_from_its_main_button(cast, clerk, upcom
     assert f'Continued at <a href="{page(following)}">' in officers.text(response)
 
 
-@pytest.mark.slow
 def test_cancelled_meeting_is_relisted_at_a_new_meeting(clerk, upcoming_meeting):
     post_action(clerk, upcoming_meeting, "cancel", reason="Snow")
     day = timezone.localdate() + timedelta(days=60)
@@ -75,7 +72,6 @@ def last_sunday(year: int, month: int) -> date:
     return last - timedelta(days=(last.weekday() + 1) % 7)
 
 
-@pytest.mark.slow
 def test_postponing_handles_clock_changes(clerk, upcoming_meeting):
     year = timezone.localdate().year + 1
     spring, autumn = last_sunday(year, 3), last_sunday(year, 10)
@@ -110,7 +106,6 @@ def test_draft_agenda_downloads_as_word_for_officers_only(client, clerk, upcomin
     assert client.get(reverse("governance_admin:printed", args=[upcoming_meeting.pk, "agenda"])).status_code == 302
 
 
-@pytest.mark.slow
 def test_every_printed_paper_has_an_html_view(clerk, item):
     for kind in ("agenda", "pack", "minutes", "notice", "actions"):
         url = reverse("governance_admin:printed", args=[item.meeting_id, kind])

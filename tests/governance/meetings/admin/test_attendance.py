@@ -74,7 +74,6 @@ def test_two_clerks_do_not_undo_each_other(clerk, meeting, members):
     assert Attendance.objects.filter(state="present").count() == 2
 
 
-@pytest.mark.slow
 def test_conflicting_attendance_is_rejected_and_input_preserved(cast, clerk, meeting, members):
     url = reverse("governance_admin:meeting-attendance", args=[meeting.pk])
     unsaid = open_attendance(meeting)
@@ -96,7 +95,6 @@ def test_conflicting_attendance_is_rejected_and_input_preserved(cast, clerk, mee
     assert Attendance.objects.get(membership=members[1]).state == "present"
 
 
-@pytest.mark.slow
 def test_impossible_times_are_refused_and_nothing_is_lost(clerk, meeting, members):
     first = f"member-{members[0].pk}"
     sent = attendance(members, asha="present", bola="present")
@@ -121,7 +119,6 @@ def test_quorum_preview_uses_unsaved_attendance(clerk, meeting, members):
     assert not Attendance.objects.exists()
 
 
-@pytest.mark.slow
 def test_voided_interest_is_shown_struck_out(clerk, item, members):
     clerk.post(
         reverse("governance_admin:item", args=[item.pk]),
@@ -144,7 +141,6 @@ def test_voided_interest_is_shown_struck_out(clerk, item, members):
     )
 
 
-@pytest.mark.slow
 def test_a_member_with_an_interest_who_left_does_not_count(clerk, item, members):
     sent = decision_data(item) | {
         f"item-{item.pk}-interest-new-membership": members[0].pk,

@@ -18,7 +18,6 @@ def module_data(quorate_board_data):
     return quorate_board_data
 
 
-@pytest.mark.slow
 def test_the_agenda_is_drafted_from_the_work_programme_on_the_page_of_the_meeting(cast, clerk):
     to_come = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=30), by=cast.clerk)
     planned = work_programme.plan_item(
@@ -35,7 +34,6 @@ def test_the_agenda_is_drafted_from_the_work_programme_on_the_page_of_the_meetin
     assert drafts not in officers.text(clerk.get(page(to_come)))
 
 
-@pytest.mark.slow
 def test_new_agenda_preselects_standing_items(cast, clerk, submission):
     """A special meeting about one edition is ignored when finding the standing items."""
     first, last, special, new = (

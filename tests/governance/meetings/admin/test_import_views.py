@@ -50,7 +50,6 @@ def test_the_clerk_is_told_where_to_get_the_file_and_confirms_its_committee(else
     assert f"Is this a meeting of the {elsewhere}?" in preview.text
 
 
-@pytest.mark.slow
 def test_unclear_outcome_can_be_entered_once(elsewhere, clerk):
     import_meeting(published=moderngov.read(MEETING_XML), body=elsewhere, by=approval_rounds.BY)
     budget = AgendaItem.objects.get(title="Budget")

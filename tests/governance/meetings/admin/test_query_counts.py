@@ -15,7 +15,7 @@ from tests.factories import governance as making
 from tests.governance.support import officers
 from tests.governance.support.large_plans import count_queries
 
-pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+pytestmark = pytest.mark.django_db
 
 
 def count_at_each_stage(item_count: int) -> dict[tuple[str, str, str], int]:

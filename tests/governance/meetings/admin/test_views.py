@@ -107,7 +107,6 @@ def test_bad_input_is_named_and_kept(cast, clerk):
     assert not Meeting.objects.exists()
 
 
-@pytest.mark.slow
 def test_a_meeting_that_has_not_begun_cannot_be_held(cast, clerk):
     meeting = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=3), by=cast.clerk)
 
@@ -129,7 +128,6 @@ def test_a_meeting_is_cancelled_with_a_reason_only(clerk, meeting):
     assert Meeting.objects.get().state == MeetingState.INQUORATE
 
 
-@pytest.mark.slow
 def test_past_meeting_shows_no_papers_deadline(clerk, meeting):
     deadline = notice(meeting)
 
@@ -137,7 +135,6 @@ def test_past_meeting_shows_no_papers_deadline(clerk, meeting):
     assert deadline.sentence not in officers.text(clerk.get(page(meeting)))
 
 
-@pytest.mark.slow
 def test_later_decision_prompts_minutes_update(cast, clerk, item):
     minutes_actions.write_minutes(meeting=item.meeting, text="It was not agreed.", by=cast.clerk)
     told = "Update the minutes, which were written before the decision on item 1 was recorded."
@@ -161,7 +158,6 @@ def test_auditor_sees_no_buttons(item):
         assert 'type="submit"' not in shown.partition("<main")[2]
 
 
-@pytest.mark.slow
 def test_what_is_sent_after_the_session_ended_can_be_sent_again(cast, item):
     url = reverse("governance_admin:item", args=[item.pk])
     ticket = officers.get_ticket(officers.signed_in(cast.clerk), get_item_url(item))

@@ -68,6 +68,7 @@ def test_key_decision_with_28_clear_days_is_valid(executive):
     assert decision_errors(executive, Formalities(is_key=True, planned=noticed_entry(executive, 29))) == []
 
 
+@pytest.mark.everyday
 def test_corrected_date_that_shortens_key_notice_is_a_shortfall(executive):
     formalities = Formalities(is_key=True, planned=noticed_entry(executive, 29))
     decision = record(executive, item(executive), formalities=formalities, **WHY)
@@ -152,7 +153,6 @@ def test_recording_decision_marks_entry_taken(executive):
     assert (entry.state, entry.decision) == (PlannedDecision.State.TAKEN, decision)
 
 
-@pytest.mark.slow
 def test_correction_to_deferral_reopens_entry(executive):
     """Otherwise it would need a new notice and another 28 days."""
     entry = noticed_entry(executive, 40)
@@ -345,7 +345,6 @@ def test_deferral_leaves_entry_planned(executive, outcome):
     assert entry.decision == taken
 
 
-@pytest.mark.slow
 def test_agreement_in_principle_keeps_notice_for_approval(executive):
     entry, edition = noticed_entry(executive, 29), draft(executive)
     submit(edition, route(executive), executive)

@@ -156,6 +156,7 @@ def test_escaped_html_is_published_as_text(elsewhere):
     assert Decision.records.get().wording == "RESOLVED that the grants be approved."
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("encode", [escape, str, "<![CDATA[{}]]>".format])
 def test_html_is_unescaped_once_and_only_blocks_break_lines(encode):
     html = "<p><b>RESOLVED</b>:</p><p>That R&amp;D for\n&lt;b&gt; be ap<span>proved</span>.</p>"
@@ -193,6 +194,7 @@ def elements(**values):
     return "".join(f"<{name}>{value}</{name}>" for name, value in values.items())
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("displayed", "number", "part", "expected"),
     [
@@ -211,6 +213,7 @@ def test_minute_number_is_read_as_printed(displayed, number, part, expected):
     assert moderngov.read(with_items(item)).items[0].minute_number == expected
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("no_number", [{"fulldisplaynumberformat": " "}, {"agendaitemnumber": 0}])
 def test_unnumbered_notices_are_left_out(no_number):
     notice = elements(agendaitemtitle="Filming", **no_number)
@@ -224,6 +227,7 @@ def test_unnumbered_notices_are_left_out(no_number):
     assert len(moderngov.read(with_items(notice, minuted)).items) == 2
 
 
+@pytest.mark.everyday
 def test_item_markers_are_removed():
     html = "<p>RESOLVED that it be noted.</p><p>&lt;/<b>AI5</b>&gt; &lt;AI6&gt;</p>"
 
@@ -273,6 +277,7 @@ def test_restricted_item_is_not_stored(elsewhere, client):
     assert "Linked documents are not imported. The file lists 1." in messages
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("text", "code"),
     [
@@ -290,6 +295,7 @@ def test_invalid_xml_is_rejected(text, code):
         moderngov.read(text)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("text", "because"),
     [
@@ -303,6 +309,7 @@ def test_xml_error_gives_the_details(text, because):
         moderngov.read(text)
 
 
+@pytest.mark.everyday
 @given(st.binary(max_size=200))
 def test_arbitrary_bytes_are_read_as_a_meeting_or_refused(noise):
     for text in (noise, MEETING_XML[:700] + noise, MEETING_XML.replace(b"2.00 pm", noise)):
@@ -310,6 +317,7 @@ def test_arbitrary_bytes_are_read_as_a_meeting_or_refused(noise):
             assert isinstance(moderngov.read(text), moderngov.PublishedMeeting)
 
 
+@pytest.mark.everyday
 def test_command_prints_summary(elsewhere, tmp_path, capsys):
     file = tmp_path / "meeting.xml"
     file.write_bytes(MEETING_XML)
@@ -329,6 +337,7 @@ def test_the_command_ends_with_a_status_when_there_is_nothing_to_read(elsewhere,
     assert rejected.value.returncode == status
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize("year", ["0001", "9999"])
 def test_implausible_year_is_rejected(year):
     with raises_code(UnreadableInputError, "implausible_year"):
@@ -340,6 +349,7 @@ def test_overlong_resolution_is_rejected(elsewhere):
         run_import(elsewhere, MEETING_XML.replace(b"the Secretary of State", b"the law " * 7_000))
 
 
+@pytest.mark.everyday
 def test_overlong_meeting_id_is_rejected():
     number = str(moderngov.read(MEETING_XML).id).encode()
 

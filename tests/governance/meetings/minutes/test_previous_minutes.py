@@ -97,6 +97,7 @@ def test_exempt_minutes_stay_out_of_the_public_pack(send_board, meeting, item, d
     assert count_packs_with_note(meeting) == 0
 
 
+@pytest.mark.everyday
 def test_a_private_item_has_its_minutes_in_the_exempt_pack(send_board, meeting, item, draft):
     publish_minutes(minutes=draft, by=send_board.clerk)
     make_private(item, send_board)

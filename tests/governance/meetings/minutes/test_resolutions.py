@@ -5,6 +5,8 @@ import pytest
 from governance.meetings.minutes.exports.minutes_record import format_resolution, to_html
 from governance.meetings.minutes.minutes_text import list_lines
 
+pytestmark = pytest.mark.everyday
+
 
 @pytest.mark.parametrize(
     ("wording", "outcome", "number", "lines"),

@@ -99,6 +99,7 @@ def test_the_clerks_note_is_not_contradicted(meeting, by):
     assert NO_APOLOGIES not in read(meeting)
 
 
+@pytest.mark.everyday
 def test_an_interest_goes_when_its_item_becomes_private(send_board, meeting, member, by):
     item = meeting.agenda.get(number=3)
     attendance.declare_interest(agenda_item=item, membership=member, by=by)

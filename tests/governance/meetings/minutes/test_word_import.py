@@ -9,6 +9,8 @@ from signpost.errors import error_codes
 from signpost.inputs.exceptions import UnreadableInputError
 from tests.factories.word import bold, definition, in_list, level, p, run, table, word_file
 
+pytestmark = pytest.mark.everyday
+
 ITEMS = [
     AgendaItem(pk=1, number=1, title="Travel and transport"),
     AgendaItem(pk=2, number=2, title="Acme’s claim", public_title="A contract", access=Access.EXEMPT),

@@ -11,6 +11,8 @@ from signpost.exports.formats import FORMATS
 from signpost.exports.letterhead import Letterhead
 from signpost.exports.outline import Outline, PinnedText
 
+pytestmark = pytest.mark.everyday
+
 
 @pytest.mark.parametrize(
     ("rotation", "corner", "direction"),

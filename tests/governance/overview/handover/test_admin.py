@@ -94,6 +94,7 @@ def test_both_appointment_forms_tell_the_administrator(
     ]
 
 
+@pytest.mark.everyday
 def test_the_clerk_is_told_when_no_email_can_be_sent(cast, clerk, successor, administrator, settings):
     settings.CAN_SEND_EMAIL = False
 

@@ -77,7 +77,6 @@ def test_publish_papers_task_allows_for_clear_days(send_board, upcoming_meeting)
     assert task_summaries(send_board.clerk) == []
 
 
-@pytest.mark.slow
 def test_supplementary_papers_task(send_board, upcoming_meeting):
     papers.publish_papers(meeting=upcoming_meeting, by=send_board.clerk)
     file = file_actions.store_file(name="costs.txt", data=b"Ten pounds.", by=send_board.clerk)
@@ -125,7 +124,6 @@ def test_minutes_are_due_once_a_later_meeting_could_have_confirmed_them(send_boa
     assert task_summaries(send_board.clerk) == []
 
 
-@pytest.mark.slow
 def test_draft_minutes_task_remains_after_later_meeting(send_board):
     """Otherwise a board that meets weekly would never be prompted to publish its draft minutes."""
     minutes = minutes_actions.write_minutes(
@@ -152,7 +150,6 @@ def test_write_minutes_task_appears_after_a_week(send_board):
     assert "Write minutes" not in [each.action for each in todo.get_tasks(send_board.clerk) if each.subject != in_time]
 
 
-@pytest.mark.slow
 def test_update_minutes_task_after_decision_is_rerecorded(send_board, item):
     """Otherwise the published minutes would contradict the decision."""
     first = record(send_board, item)
@@ -167,7 +164,6 @@ def test_update_minutes_task_after_decision_is_rerecorded(send_board, item):
     assert task_summaries(send_board.clerk) == []
 
 
-@pytest.mark.slow
 def test_correct_minutes_task_for_missing_resolution(send_board):
     late, later = item(send_board, days_ago=14), item(send_board)
     minutes = minutes_actions.write_minutes(meeting=late.meeting, text="All came.", by=send_board.clerk)
@@ -187,7 +183,6 @@ def test_correct_minutes_task_for_missing_resolution(send_board):
     assert "Add a missing resolution" not in [each.title for each in todo.get_tasks(send_board.clerk)]
 
 
-@pytest.mark.slow
 def test_update_minutes_task_after_attendance_changes(send_board):
     member = making.member(send_board.body, Seat.NHS, "Asha Nurse")
     listed = item(send_board)
@@ -204,7 +199,6 @@ def test_update_minutes_task_after_attendance_changes(send_board):
     assert task_summaries(send_board.clerk) == []
 
 
-@pytest.mark.slow
 def test_ended_terms_create_a_task_and_block_decisions(send_board):
     listed, today = item(send_board), timezone.localdate()
     appointments.end(dated=send_board.body.terms.get(), on=today - timedelta(days=1), by=making.BY)
@@ -219,7 +213,6 @@ def test_ended_terms_create_a_task_and_block_decisions(send_board):
     assert task_summaries(send_board.clerk) == []
 
 
-@pytest.mark.slow
 def test_withdrawing_edition_removes_condition_task(send_board, edition, submission):
     decide(send_board, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition(due_on=timezone.localdate())])
     assert [each.title for each in todo.get_tasks(send_board.clerk)] == ["A condition falls due"]
@@ -229,7 +222,6 @@ def test_withdrawing_edition_removes_condition_task(send_board, edition, submiss
     assert todo.get_tasks(send_board.clerk) == []
 
 
-@pytest.mark.slow
 def test_resubmission_removes_condition_task(send_board, wellbeing, route, edition, submission):
     decide(send_board, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition(due_on=timezone.localdate())])
     decide(wellbeing, edition, Outcome.REFERRED_BACK, reasons="Say more of schools.")
@@ -255,7 +247,6 @@ def test_an_overdue_action_is_named_with_its_owner(send_board):
     assert todo.get_tasks(send_board.clerk)[0].url.endswith("/progress/")
 
 
-@pytest.mark.slow
 def test_condition_task_ends_when_recorded_as_met(send_board, item):
     owed = condition(due_on=timezone.localdate(), discharging=Condition.Discharging.CHAIR)
     approved = settle(
@@ -297,7 +288,6 @@ def test_a_condition_is_due_from_the_clerk_a_week_before_its_day(send_board, wel
     assert "That the finance officer agrees" in describe_steps(edition)
 
 
-@pytest.mark.slow
 def test_unconfirmed_decision_creates_follow_up_task(send_board):
     record(send_board, item(send_board))
     in_time, late = (
@@ -308,7 +298,6 @@ def test_unconfirmed_decision_creates_follow_up_task(send_board):
     assert "Open decision" in [each.action for each in late]
 
 
-@pytest.mark.slow
 def test_publish_task_for_decision_subject_to_call_in(db):
     """The decision has no effect until it is published, and both the dashboard and the public page say so."""
     executive = cabinet()
@@ -355,7 +344,6 @@ def test_forward_plan_tasks(db):
     assert [each.action for each in todo.get_tasks(executive.clerk, on=today + timedelta(days=41))] == ["Update entry"]
 
 
-@pytest.mark.slow
 def test_lead_officer_has_task_for_required_implications(send_board, submission):
     assert "Add implications" not in [each.action for each in todo.get_tasks(send_board.lead)]
 
@@ -366,7 +354,6 @@ def test_lead_officer_has_task_for_required_implications(send_board, submission)
     assert due.sentence.endswith("Strategy 2026 (SEND Board: Equality)")
 
 
-@pytest.mark.slow
 def test_a_call_in_is_due_from_the_clerk_until_it_is_answered(db):
     executive = cabinet()
     now = timezone.now()
@@ -390,7 +377,6 @@ def test_a_call_in_is_due_from_the_clerk_until_it_is_answered(db):
     assert task_summaries(executive.clerk) == []
 
 
-@pytest.mark.slow
 def test_approval_tasks_exclude_the_requester(send_board, item, monitoring, protection):
     duty_overrides.propose_override(
         agenda_item=item,
@@ -413,7 +399,6 @@ def test_approval_tasks_exclude_the_requester(send_board, item, monitoring, prot
     assert not {overridden, erased} & {*task_summaries(send_board.clerk), *task_summaries(protection)}
 
 
-@pytest.mark.slow
 def test_a_review_is_due_from_the_lead_officer_of_its_document(send_board):
     edition = adopted(send_board)
     edition.review_by = timezone.localdate() + timedelta(days=90)
@@ -431,7 +416,6 @@ def test_the_next_step_says_that_there_is_no_clerk(send_board, submission):
     assert "has no clerk" in describe_steps(submission.passage.edition)
 
 
-@pytest.mark.slow
 def test_the_next_step_follows_the_approval_route(send_board, wellbeing, submission):
     edition = submission.passage.edition
     assert (get_step(edition).title, get_step(edition).waits_for) == (

@@ -1,10 +1,8 @@
 """The number of queries on the clerk's home page, whose tasks are never cached."""
 
-import pytest
 from django.contrib.auth import get_user_model
 
 
-@pytest.mark.slow
 def test_clerks_dashboard_takes_at_most_45_queries(demonstration, client, django_assert_max_num_queries):
     client.force_login(get_user_model().objects.get(email="clerk@example.org"))
     client.get("/admin/")

@@ -57,7 +57,6 @@ def test_clerk_has_task_to_add_submission_to_agenda(cast, submission):
     assert task_sentences(cast.lead) == task_sentences(cast.chair) == []
 
 
-@pytest.mark.slow
 def test_meeting_tasks_follow_its_status(cast, submission):
     soon = timezone.now() + timedelta(days=20)
     schedule.schedule_meeting(body=cast.board, starts_at=soon, by=cast.clerk)
@@ -82,7 +81,6 @@ def test_a_decision_is_due_from_the_chair_until_confirmed(cast, submission):
     assert task_sentences(cast.clerk) == []
 
 
-@pytest.mark.slow
 def test_ended_appointment_has_no_tasks(cast, submission):
     today = timezone.localdate()
     for clerked in cast.clerk.appointments.all():
@@ -106,7 +104,6 @@ def test_dashboard_tells_an_account_with_no_person_that_it_is_read_only(cast, su
     assert "read-only access and no tasks" in shown
 
 
-@pytest.mark.slow
 def test_dashboard_shows_page_differences_after_integrity_check(cast):
     edition = approval_rounds.adopt(cast, approval_rounds.draft(cast))
     type(edition.page.specific).objects.filter(pk=edition.page_id).update(summary="Slipped in.")

@@ -160,6 +160,7 @@ def test_a_board_sees_what_it_oversees_and_what_is_on_its_way_there(cast, editio
     assert printed in chair.get(URL, {"board": cast.wellbeing.pk}).text
 
 
+@pytest.mark.everyday
 def test_an_unknown_board_is_an_error_and_is_not_exported(edition, chair):
     response = chair.get(URL, {"board": "x", "export": "xlsx"})
 
@@ -180,6 +181,7 @@ def test_the_export_has_the_same_columns_and_filter(cast, edition, chair):
     assert row[2].startswith(get_step(edition).waits_for)
 
 
+@pytest.mark.everyday
 def test_a_private_draft_is_shown_only_to_its_own_boards_and_is_marked(cast, edition, chair):
     privacy = Privacy(access=Access.NOT_FOR_PUBLICATION, closed_reason="Commercial terms.")
     submit.submit_edition(edition=edition, route=cast.route, by=cast.lead, privacy=privacy, public_title="A plan")

@@ -19,7 +19,6 @@ def second(initial_data):
     return initial_data["second"]
 
 
-@pytest.mark.slow
 def test_an_owner_updates_their_own_action_from_the_dashboard(cast, plan, second):
     review.set_review(year=plan.year, review_updates=False, by=cast.lead)
     owner = officers.signed_in(plan.owner, role="Action owner")
@@ -40,7 +39,6 @@ def test_an_owner_updates_their_own_action_from_the_dashboard(cast, plan, second
         assert owner.get(denied).url == "/admin/"
 
 
-@pytest.mark.slow
 def test_an_officer_links_a_listing_by_its_url(client, lead, plan):
     listing = Service.objects.create(name="A year in work")
     url = reverse("plan_admin:listings", args=[plan.action.pk])

@@ -17,7 +17,6 @@ def module_data(draft_plan_data):
     return draft_plan_data
 
 
-@pytest.mark.slow
 def test_the_lead_adds_edits_and_removes_an_action(lead, plan):
     add = reverse("plan_admin:add-item", args=["action", plan.priority.pk])
     assert add in officers.text(lead.get(detail_url(plan.priority)))
@@ -40,7 +39,6 @@ def test_the_lead_adds_edits_and_removes_an_action(lead, plan):
     assert list(selectors.actions()) == [plan.action]
 
 
-@pytest.mark.slow
 def test_the_lead_starts_a_year_and_fills_it_in(lead, plan, rate_indicator):
     form = lead.get(reverse("plan_admin:add")).context["form"]
     year = lead.post(reverse("plan_admin:add"), get_shown_values(form), follow=True).context["year"]

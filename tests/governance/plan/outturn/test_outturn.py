@@ -93,7 +93,6 @@ def test_last_years_plan_agrees_with_its_outturn_and_the_next_plan(client, cast,
     assert "Completed in a later plan" in read(client, plan.priority.get_absolute_url())
 
 
-@pytest.mark.slow
 def test_the_last_round_is_finished_after_the_new_plan_starts(client, lead, cast, plan, next_plan):
     adopt.bring_due_into_force(by=BY)
     link = f"{plan.round.links.get().get_private_url()}action-{plan.late.pk}/"
@@ -117,7 +116,6 @@ def test_the_task_lasts_for_the_year_after_the_plan(cast, plan):
     assert [len(list_task_urls(cast, day)) for day in days] == [0, 1, 1, 0]
 
 
-@pytest.mark.slow
 def test_a_plan_with_no_priorities_needs_no_outturn(cast, plan, next_plan):
     adopt.bring_due_into_force(by=BY)
     assert "outturn" in write(cast)
@@ -129,7 +127,6 @@ def test_a_plan_with_no_priorities_needs_no_outturn(cast, plan, next_plan):
     assert "outturn" not in write(cast)
 
 
-@pytest.mark.slow
 def test_an_annual_plan_needs_no_review_date(cast, next_plan):
     adopt.bring_due_into_force(by=BY)
     next_plan.edition.refresh_from_db()
@@ -137,7 +134,6 @@ def test_an_annual_plan_needs_no_review_date(cast, next_plan):
     assert find_plan_step(next_plan.edition, timezone.localdate()).title == "No action is needed"
 
 
-@pytest.mark.slow
 def test_the_boards_are_told_which_unfinished_actions_are_dropped(next_plan, plan):
     with as_the_public():
         text = as_text(cover_report.for_submission(next_plan.edition.passages.get().submissions.first()))
@@ -147,7 +143,6 @@ def test_the_boards_are_told_which_unfinished_actions_are_dropped(next_plan, pla
     assert plan.action.title not in text
 
 
-@pytest.mark.slow
 def test_a_completed_original_is_named_before_submission(lead, plan):
     progress.add_update(action=plan.late, status="complete", text="It opened.", by=BY)
 
@@ -173,7 +168,6 @@ def test_only_the_lead_can_publish_and_only_for_a_public_plan_that_has_ended(cas
         publish_outturn(year=plan.following, by=cast.lead)
 
 
-@pytest.mark.slow
 def test_it_changes_only_by_a_correction(client, lead, cast, plan, outturn):
     before = read(client)
     progress.add_update(action=plan.late, status="complete", text="It opened.", by=BY)
@@ -191,7 +185,6 @@ def test_it_changes_only_by_a_correction(client, lead, cast, plan, outturn):
     assert "It was withdrawn on 10 September 2024. No money." in after
 
 
-@pytest.mark.slow
 def test_an_update_that_it_covers_cannot_be_removed(cast, plan):
     close_round(round=plan.round, by=cast.lead)
     update = progress.add_update(action=plan.late, status="amber", text="A new lease.", by=BY)
@@ -201,7 +194,6 @@ def test_an_update_that_it_covers_cannot_be_removed(cast, plan):
         progress.remove_update(update=update, by=cast.lead)
 
 
-@pytest.mark.slow
 def test_a_draft_plan_carries_and_drops_nothing(client, cast, plan):
     publish_outturn(year=plan.year, by=cast.lead)
 
@@ -210,7 +202,6 @@ def test_a_draft_plan_carries_and_drops_nothing(client, cast, plan):
         assert "2024/25" not in text
 
 
-@pytest.mark.slow
 def test_an_action_added_after_the_next_plan_was_chosen_is_not_called_dropped(cast, plan, next_plan):
     with on("2024-08-06"):
         amendments.add_action(
@@ -229,7 +220,6 @@ def test_an_action_that_was_withdrawn_because_it_moved_is_carried_over(cast, pla
     assert not selectors.action_progress(plan.late).is_late
 
 
-@pytest.mark.slow
 def test_a_revision_does_not_hide_a_promise(client, cast, plan):
     with on("2024-07-02"):
         revised = start_revision(year=plan.year, reason="Less money.", by=cast.lead)
@@ -242,7 +232,6 @@ def test_a_revision_does_not_hide_a_promise(client, cast, plan):
     assert "4 actions: 1 completed, 2 dropped and 1 not finished" in read(client)
 
 
-@pytest.mark.slow
 def test_redaction_erasure_and_a_private_indicator_reach_it(client, cast, plan, outturn):
     monitoring, protection = map(council_officer, (Post.MONITORING_OFFICER, Post.DATA_PROTECTION_OFFICER))
     assert "The lease" in read(client)
@@ -259,7 +248,6 @@ def test_redaction_erasure_and_a_private_indicator_reach_it(client, cast, plan, 
     assert integrity.verify().problems == ()
 
 
-@pytest.mark.slow
 def test_the_note_says_what_was_promised_delivered_and_is_still_late(cast, plan, outturn):
     text = write(cast)
 
@@ -274,13 +262,11 @@ def test_the_note_says_what_was_promised_delivered_and_is_still_late(cast, plan,
     assert "None of its actions is still late." in write(cast)
 
 
-@pytest.mark.slow
 def test_a_note_dated_before_the_outturn_is_provisional(cast, outturn):
     with on("2024-09-03"):
         assert "has not been published, so these results are provisional. The plan had 3 actions" in write(cast)
 
 
-@pytest.mark.slow
 def test_the_inspection_pack_has_it_beside_the_current_plan(outturn):
     file = io.BytesIO()
     inspection_pack.write(file, timezone.localdate(), Letterhead(""))
@@ -300,7 +286,6 @@ def placements(plan):
         chain.save_with_entry(measure, action="measure.created", by=BY)
 
 
-@pytest.mark.slow
 def test_a_result_is_provisional_until_the_final_figure_is_published_as_a_correction(
     client, lead, cast, placements, outturn
 ):
@@ -320,7 +305,6 @@ def test_a_result_is_provisional_until_the_final_figure_is_published_as_a_correc
     assert list_task_urls(cast, "2024-09-10") == []
 
 
-@pytest.mark.slow
 def test_an_outturn_from_an_earlier_release_keeps_its_results(plan, placements):
     outturn = draft_outturn(plan.year, timezone.localdate())
     del outturn.figures["rules"]

@@ -67,6 +67,7 @@ def test_a_missed_figure_is_asked_for_in_the_next_round(cast, plan):
     assert [each.start.month for each in selectors.get_item(plan.year, plan.waits, second).periods] == [7, 10]
 
 
+@pytest.mark.everyday
 def test_emails_and_links_follow_redactions(cast, client, plan, monitoring, sent_emails):
     update = updates.submit_update(
         year=plan.year, round=plan.round, subject=plan.therapy, status="red", text="Wombat left.", by=cast.lead

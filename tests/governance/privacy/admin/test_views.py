@@ -68,7 +68,6 @@ def test_an_erasure_is_asked_for_agreed_and_shown_with_its_receipt(protection, m
     assert SECRET not in officers.text(second.get(reverse("governance_admin:record", args=["decision", decision.pk])))
 
 
-@pytest.mark.slow
 def test_the_text_of_an_edition_is_withheld_from_the_page_of_the_edition(send_board, monitoring):
     edition = making.adopted(send_board, text=SECRET)
     withhold = action_url("pin", edition.pins.get().pk, "withhold")
@@ -79,7 +78,6 @@ def test_the_text_of_an_edition_is_withheld_from_the_page_of_the_edition(send_bo
     assert '<option value="html" selected>Text</option>' in officers.text(client_for(monitoring).get(withhold))
 
 
-@pytest.mark.slow
 def test_approver_is_warned_that_edition_would_lose_title(send_board, protection, monitoring):
     edition = making.draft(send_board)
     decided = making.decide_between_meetings(
@@ -106,7 +104,6 @@ def test_approver_is_warned_that_edition_would_lose_title(send_board, protection
     )
 
 
-@pytest.mark.slow
 def test_officer_selects_records_when_name_is_shared(send_board, protection, monitoring):
     gone, chair = making.person("David Smith"), making.person("David Smith")
     means_gone, means_chair = (
@@ -137,7 +134,6 @@ def test_officer_selects_records_when_name_is_shared(send_board, protection, mon
     assert (means_gone.text, means_chair.text, chair.name) == ("[erased] spoke.", "David Smith spoke.", "David Smith")
 
 
-@pytest.mark.slow
 def test_approver_sees_other_affected_records(send_board, protection, monitoring, decision):
     meeting = decision.agenda_item.meeting
     minutes = minutes_actions.write_minutes(meeting=meeting, text=decision.wording, by=send_board.clerk)
@@ -204,7 +200,6 @@ def test_disposal_batch_is_requested_and_approved(protection, monitoring, seat):
     assert "No records are due for disposal." in officers.text(first.get(reverse("governance_admin:disposal")))
 
 
-@pytest.mark.slow
 def test_approving_all_disposals_excludes_other_erasures(protection, monitoring, seat, decision):
     other = erase.request_erasure(subject=decision, basis="person", reason="They asked.", by=protection)
 

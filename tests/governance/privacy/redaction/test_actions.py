@@ -59,6 +59,7 @@ def fetch_public_pages(client, decision):
     return {url: client.get(url).content.decode() for url in urls}
 
 
+@pytest.mark.everyday
 def test_a_decision_is_withheld_everywhere_at_once(client, officer, decision):
     assert SECRET in fetch_public_pages(client, decision)[f"/decisions/{decision.pk}/"]
 
@@ -78,7 +79,6 @@ def test_withholding_one_field_leaves_the_rest(client, officer, decision):
     assert f"That {SECRET} be placed" in page
 
 
-@pytest.mark.slow
 def test_withheld_snapshot_is_hidden_and_chain_verifies(client, officer, send_board):
     adopted = making.adopted(send_board, slug="2027", text=SECRET)
     url = "/strategies/send-strategy/2027/"
@@ -95,7 +95,6 @@ def test_withheld_snapshot_is_hidden_and_chain_verifies(client, officer, send_bo
     assert not integrity.verify().problems
 
 
-@pytest.mark.slow
 def test_html_escaped_repeats_are_hidden(client, officer, send_board):
     """This includes the JSON download."""
     adopted = making.adopted(send_board, slug="2027", text="Sam &amp; Kim Jones of Elm Street")
@@ -129,7 +128,6 @@ def test_withholding_edition_hides_its_snapshots(client, officer, send_board):
     assert SECRET in client.get(decided).content.decode()
 
 
-@pytest.mark.slow
 def test_withheld_edition_title_is_hidden_in_minutes_and_actions(client, officer, send_board, route):
     """It is removed from the minutes, the actions and later meetings."""
     edition = making.draft(send_board, titled="Where Sam Jones lives")
@@ -157,7 +155,6 @@ def test_withheld_edition_title_is_hidden_in_minutes_and_actions(client, officer
     assert not integrity.verify().problems
 
 
-@pytest.mark.slow
 def test_redaction_follows_item_to_later_agendas(client, officer, send_board):
     """This applies to deferred items, postponed meetings and their papers."""
     put_off = making.item(send_board)
@@ -190,7 +187,6 @@ def test_redaction_follows_item_to_later_agendas(client, officer, send_board):
     assert not integrity.verify().problems
 
 
-@pytest.mark.slow
 def test_redaction_applies_to_earlier_agendas(client, officer, send_board):
     """The item was deferred, then moved from a cancelled meeting whose papers stay public."""
     put_off = making.item(send_board)
@@ -216,6 +212,7 @@ def test_redaction_applies_to_earlier_agendas(client, officer, send_board):
     assert "on all 3 agendas" in LiftForm(about=Withholding.objects.filter(part="title").first()).intro
 
 
+@pytest.mark.everyday
 def test_withheld_file_and_its_name_are_hidden(client, officer, send_board):
     item = making.item(send_board, held=False)
     meeting = item.meeting

@@ -39,7 +39,7 @@ from tests.governance.support.approval_rounds import BY
 from tests.governance.support.database_dump import rows_containing
 from tests.governance.support.public_pages import public_urls, text_at
 
-pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+pytestmark = pytest.mark.django_db
 
 TITLE = 'Review "Zeb" O\'Quill & family'
 DESCRIPTION = f"{TITLE} at Zebedee Close.\nZeb is nine."

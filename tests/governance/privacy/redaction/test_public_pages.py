@@ -60,7 +60,6 @@ def to_come(send_board):
     return marked_text.create_upcoming_paper(send_board)
 
 
-@pytest.mark.slow
 def test_withheld_text_is_at_no_public_url(client, officer, everything, to_come):
     rows = [*everything, *to_come]
     before = crawl(client)
@@ -91,7 +90,6 @@ def test_withheld_text_is_at_no_public_url(client, officer, everything, to_come)
     assert format_date(timezone.localdate()) in after[f"/decisions/{decision.pk}/"]
 
 
-@pytest.mark.slow
 def test_public_pages_are_not_served_from_cache(client, everything, to_come):
     told = {}
     for url in [*public_urls(), "/strategies/no-such-document/"]:
@@ -227,7 +225,6 @@ def test_the_download_of_a_decision_and_the_export_hold_nothing_that_is_withheld
     assert verify.main([str(tmp_path / "chain")]) == 0
 
 
-@pytest.mark.slow
 def test_redactions_are_queried_once_per_request(client, officer, send_board):
     for day in range(1, 6):
         making.record(send_board, making.item(send_board, days_ago=day), wording=f"That number {day} be noted.")

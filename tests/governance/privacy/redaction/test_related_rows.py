@@ -28,8 +28,6 @@ from tests.factories import governance as making
 from tests.governance.support import database_dump
 from tests.governance.support.public_pages import crawl, is_published, text_at, urls_containing
 
-pytestmark = pytest.mark.slow
-
 PERSONAL = Withholding.Ground.PERSONAL
 NAME = "Sam Jones at Elm School"
 SECRET = f"The placement of {NAME}"

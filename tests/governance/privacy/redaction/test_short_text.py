@@ -51,7 +51,6 @@ def public_recommendation(item):
     return redacted(AgendaItem.objects.get(pk=item.pk)).recommendation
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["Mia Lee", "Mia"])
 def test_short_title_leaves_every_public_page_and_erasure_does_not_bring_it_back(
     client, send_board, monitoring, protection, name

@@ -17,7 +17,6 @@ def url(name, *args):
     return reverse(f"governance_reports:{name}", args=args)
 
 
-@pytest.mark.slow
 def test_an_officer_writes_edits_and_removes_a_note(send_board):
     client = officers.signed_in(send_board.lead, role="Lead officer")
     data = {
@@ -62,7 +61,6 @@ def test_auditor_downloads_the_pack_and_an_invalid_date_is_rejected(send_board):
     assert "Enter a real date" in officers.text(client.get(url("pack"), {"as_at": "soon"}, follow=True))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("kind", [*BoardReport.Kind, None])
 def test_the_clerk_attaches_a_report_in_one_step(send_board, upcoming_item, kind):
     page = url("detail", save(send_board, kind).pk) if kind else url("detail")

@@ -18,7 +18,6 @@ def module_data(submitted_edition_data):
     return submitted_edition_data
 
 
-@pytest.mark.slow
 def test_recommendation_is_made_and_answered_and_actions_reassigned():
     scrutiny, executive = making.board("Scrutiny", kind=LegalKind.SCRUTINY), making.cabinet()
     clerk, answering = (signed_in(each.clerk, "Governance officer") for each in (scrutiny, executive))

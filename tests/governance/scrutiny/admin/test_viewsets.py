@@ -44,7 +44,6 @@ def add_plan_action(board, *, approved):
     return content.add_action(priority=priority, title="Recruit therapists", due_on=date(2025, 3, 1), by=BY)
 
 
-@pytest.mark.slow
 def test_a_question_is_overdue_until_the_clerk_records_the_response(clerk, client, committee, item):
     data = {"text": "How long is the wait?", "put_to": "Head of SEND", "due_on": days_ago(1)}
     assert data["text"] in clerk.post(reverse("scrutiny_admin:add", args=[item.pk]), data, follow=True).text
@@ -99,7 +98,6 @@ def test_editing_a_response_to_a_recommendation_starts_from_the_saved_one(initia
 
 
 @pytest.mark.parametrize("approved", [True, False])
-@pytest.mark.slow
 def test_a_recommendation_shows_the_plan_action_once_the_plan_is_approved(
     initial_data, clerk, client, committee, item, approved
 ):

@@ -152,14 +152,12 @@ class TestBeforeAnyCallIn:
         with clock(may(9, 1)):
             assert adopt.bring_due_into_force(by=Command("tests")) == [edition]
 
-    @pytest.mark.slow
     def test_late_publication_delays_effective_date(self, executive, decision):
         with clock(may(5, 9)):
             publish.publish_notice(decision=decision, by=executive.clerk)
 
         assert edition_of(decision).effective_on == may(13).date()
 
-    @pytest.mark.slow
     def test_later_explicit_effective_date_applies(self, executive):
         with clock(THURSDAY):
             later = record(executive, another_edition(executive), effective_on=date(2026, 6, 1), **WHY)
@@ -338,7 +336,6 @@ class TestRequest:
         assert effective_dates.was_received_in_time(call_in)
         assert effective_dates.is_suspended(draft_of_it)
 
-    @pytest.mark.slow
     def test_request_before_publication_is_rejected(self, executive, decision):
         call_in = called_in(executive, decision, may(1, 10))
 
@@ -401,7 +398,6 @@ class TestHearing:
         assert follow_up.for_decision(again).effective_on == may(20).date()
         assert integrity.verify().is_whole
 
-    @pytest.mark.slow
     def test_referral_drops_decision_makers_own_amendment(self, executive, scrutiny, send_board):
         with clock(THURSDAY):
             edition = draft(executive, slug="2027")
@@ -418,7 +414,6 @@ class TestHearing:
 
         assert (pending_submission(edition).body, pending_submission(edition).pin) == (executive.body, put.pin)
 
-    @pytest.mark.slow
     def test_reconsidered_decision_cannot_be_called_in(self, executive, scrutiny, published, call_in):
         record_hearing(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
         with clock(may(20, 14)):
@@ -427,7 +422,6 @@ class TestHearing:
             )
             assert error_codes(effective_dates.validate_can_be_called_in(again)) == ["already_reconsidered"]
 
-    @pytest.mark.slow
     def test_referral_has_no_effect_after_decision_on_amended_text(self, executive, scrutiny, send_board):
         with clock(THURSDAY):
             edition = draft(executive, slug="2027")
@@ -447,7 +441,6 @@ class TestHearing:
         edition.refresh_from_db()
         assert edition.state == EditionState.ADOPTED
 
-    @pytest.mark.slow
     def test_decision_on_new_text_can_be_called_in(self, executive, scrutiny, published, call_in):
         record_hearing(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))
         edition = edition_of(published)
@@ -462,7 +455,6 @@ class TestHearing:
             assert effective_dates.validate_can_be_called_in(new_decision) == []
         assert (edition.state, edition.effective_on) == (EditionState.ADOPTED, None)
 
-    @pytest.mark.slow
     def test_final_decision_can_be_called_in_after_endorsement_was(self, executive, scrutiny, send_board):
         approval_route = route(executive, send_board)
         endorses = approval_route.stages.get(number=1)
@@ -488,7 +480,6 @@ class TestHearing:
             assert effective_dates.validate_can_be_called_in(at_the_end) == []
         assert edition.state == EditionState.ADOPTED
 
-    @pytest.mark.slow
     def test_decision_without_edition_is_reconsidered_once(self, executive, scrutiny):
         with clock(THURSDAY):
             lease = settle(executive, record(executive, item(executive), **WHY))
@@ -509,7 +500,6 @@ class TestHearing:
             assert follow_up.for_decision(lease).decided_again_by == again
             assert_rejected("already_reconsidered", another)
 
-    @pytest.mark.slow
     def test_clerk_has_task_until_decision_is_reconsidered(self, executive, scrutiny):
         with clock(THURSDAY):
             lease = settle(executive, record(executive, item(executive), **WHY))
@@ -536,7 +526,6 @@ class TestHearing:
         assert edition.state == EditionState.REJECTED
         assert approval_status.adopted_pin(edition) is None
 
-    @pytest.mark.slow
     def test_council_only_hears_call_ins_referred_by_scrutiny(self, executive, scrutiny, published, call_in):
         """Otherwise the clerk of any council committee could end a call-in."""
         council = board("Full Council", kind=LegalKind.COUNCIL_COMMITTEE)
@@ -624,7 +613,6 @@ class TestHearing:
             record_hearing(scrutiny, call_in, CallInState.REFERRED_BACK, may(19, 14))
 
 
-@pytest.mark.slow
 class TestLoggedAfterEditionIsInForce:
     """The request arrived on the last afternoon, and the clerk logs it on Monday."""
 
@@ -697,7 +685,6 @@ class TestLoggedAfterEditionIsInForce:
         assert self.edition_states(published, before) == (EditionState.IN_GOVERNANCE, EditionState.IN_FORCE)
 
 
-@pytest.mark.slow
 def test_suspension_does_not_restore_another_documents_edition(executive, send_board, published):
     other = editions.create_document(
         title="Accessibility plan", slug="plan", kind=Document.Kind.ACTION_PLAN, overseen_by=send_board.body, by=BY
@@ -717,7 +704,6 @@ def test_suspension_does_not_restore_another_documents_edition(executive, send_b
     assert (edition_of(published).state, ended.state) == (EditionState.ADOPTED, EditionState.SUPERSEDED)
 
 
-@pytest.mark.slow
 class TestChangesBeforeHearing:
     """A hearing comes weeks after the request, and other decisions can be taken meanwhile."""
 

@@ -27,7 +27,6 @@ def module_data(submitted_edition_data):
     return submitted_edition_data
 
 
-@pytest.mark.slow
 def test_blocking_errors_also_reject_a_direct_post(send_board, wellbeing, edition, board_clerk):
     making.decide(send_board, edition)
     making.decide(wellbeing, edition, effective_on=timezone.localdate() + timedelta(days=1))

@@ -32,7 +32,6 @@ def states(edition):
     return [(step.title, step.state) for step in route_steps.get_route_steps(edition)]
 
 
-@pytest.mark.slow
 def test_route_step_states_follow_decisions(send_board, wellbeing, edition, submission):
     assert states(edition) == [("SEND Board", "here"), ("Health and Wellbeing Board", "ahead"), ("In force", "ahead")]
 
@@ -80,7 +79,6 @@ def test_an_edition_that_was_never_submitted_has_no_route(send_board):
     assert route_steps.get_route_steps(making.draft(send_board, slug="2030")) == ()
 
 
-@pytest.mark.slow
 def test_the_edition_in_force_is_the_latest_whose_day_has_come(send_board, wellbeing):
     before = adopted(send_board, wellbeing, slug="2023")
     with clock(timezone.now() + timedelta(days=30)):
@@ -100,7 +98,6 @@ def test_the_edition_in_force_comes_with_its_text(send_board, wellbeing, edition
     assert approval_status.public_pin(in_force, TODAY()) == edition.pins.get()
 
 
-@pytest.mark.slow
 def test_adopted_edition_is_in_force_on_its_date_before_job_runs(send_board, wellbeing, edition):
     decide(send_board, edition)
     decide(wellbeing, edition, effective_on=TODAY() + timedelta(days=7))
@@ -126,7 +123,6 @@ def test_a_decision_in_the_register(send_board, edition, submission):
     }
 
 
-@pytest.mark.slow
 def test_record_lists_later_events(send_board, wellbeing, edition, submission):
     first = decide(send_board, edition)
     decide(wellbeing, edition)
@@ -182,7 +178,6 @@ def test_a_text_taken_in_private_is_not_shown(send_board, wellbeing, edition, su
     assert route_steps.get_route_steps(edition)[0].detail == ""
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("hour", [0, 23])
 def test_meeting_date_uses_london_time(send_board, edition, submission, hour):
     with clock(timezone.localtime().replace(hour=hour, minute=30)):

@@ -61,7 +61,6 @@ def test_withholding_title_also_hides_slug(client, monitoring, edition):
     assert f"/strategies/document-{edition.document_id}/" in said["/strategies/"]
 
 
-@pytest.mark.slow
 def test_old_url_returns_410(client, monitoring, edition):
     withhold(edition.document, monitoring)
 
@@ -74,7 +73,6 @@ def test_old_url_returns_410(client, monitoring, edition):
         assert f"document-{edition.document_id}" not in page
 
 
-@pytest.mark.slow
 def test_slug_alone_can_be_withheld_and_restored(client, monitoring, edition):
     made = withhold(edition.document, monitoring, part="slug")
     assert client.get(OLD_URL).status_code == 410
@@ -86,7 +84,6 @@ def test_slug_alone_can_be_withheld_and_restored(client, monitoring, edition):
     assert client.get(f"/strategies/document-{edition.document_id}/").status_code == 404
 
 
-@pytest.mark.slow
 def test_slug_containing_withheld_name_is_hidden(client, monitoring, send_board, edition):
     seat = making.member(send_board.body, Seat.COUNCILLOR, "Sam Jones")
 
@@ -96,14 +93,12 @@ def test_slug_containing_withheld_name_is_hidden(client, monitoring, send_board,
     assert client.get(OLD_URL).status_code == 410
 
 
-@pytest.mark.slow
 def test_numeric_slug_is_kept(client, monitoring, edition):
     withhold(edition, monitoring, part="title")
 
     assert client.get(f"{OLD_URL}2027/").status_code == 200
 
 
-@pytest.mark.slow
 def test_edition_url_works_for_every_reader(client, monitoring, send_board, edition):
     withhold(edition.document, monitoring, part="title")
 
@@ -139,7 +134,6 @@ def test_erasing_title_removes_slug_everywhere(client, monitoring, protection, s
     assert integrity.verify().is_whole
 
 
-@pytest.mark.slow
 def test_erasing_title_deletes_only_related_redirects(monitoring, protection, send_board):
     edition = making.draft(send_board, slug="2027", titled=TITLE)
     home = Site.objects.get(is_default_site=True).root_page

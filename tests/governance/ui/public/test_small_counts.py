@@ -147,7 +147,6 @@ def read_files(cast, plan, tmp_path):
     return {name: answers.file_text(data) for name, data in files.items()} | {"ledger": export_ledger(tmp_path)}
 
 
-@pytest.mark.slow
 def test_no_public_output_holds_a_small_count(client, cast, plan, tmp_path, monkeypatch):
     # A 3 is on every page. With a higher threshold, the small count can be one that appears nowhere else.
     small, large = 777, 4321
@@ -204,7 +203,6 @@ def test_no_public_output_holds_a_small_count(client, cast, plan, tmp_path, monk
     assert integrity.verify().problems == ()
 
 
-@pytest.mark.slow
 def test_a_chart_is_the_same_whatever_the_small_count(client, cast, plan):
     indicator, _ = load(row(2022, 12), row(2023, 1), row(2024, 20))
     add_measure(plan, indicator)
@@ -217,6 +215,7 @@ def test_a_chart_is_the_same_whatever_the_small_count(client, cast, plan):
     assert [public_pages.text_at(client, url) for url in urls] == before
 
 
+@pytest.mark.everyday
 def test_the_record_verifies_without_the_text_and_its_hash_cannot_be_guessed(client, cast, plan):
     add_measure(plan, load(row(2023, 12))[0], baseline=3)
     decision = approve(cast, plan)
@@ -281,7 +280,6 @@ def test_a_total_does_not_give_away_a_small_engagement(cast, plan):
     assert get_record(plan.year.edition).total_display == "at least 40"
 
 
-@pytest.mark.slow
 def test_correcting_a_unit_to_a_count_reaches_what_was_approved_and_frozen(client, cast, plan, tmp_path):
     indicator, _ = load(row(2022, 12), unit="number")
     indicators.save_figure(indicator=indicator, period=parse_period("2023", "Calendar year"), value=Decimal(2), by=BY)

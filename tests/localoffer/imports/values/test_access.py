@@ -2,6 +2,8 @@ import pytest
 
 from localoffer.imports.values.access import Statement, parse_access, parse_column
 
+pytestmark = pytest.mark.everyday
+
 
 def answers(statements):
     return {each.point: each.answer for each in statements if each.point}

@@ -4,6 +4,8 @@ from localoffer.imports.formats.oruk.records import Phone
 from localoffer.imports.formats.warnings import ImportWarnings
 from localoffer.imports.values.contacts import Contacts, correct_phones, parse_contacts
 
+pytestmark = pytest.mark.everyday
+
 A, B, MOBILE, EMAIL = "01632 960114", "01632 960115", "07700 900123", "toys@example.org"
 
 

@@ -4,6 +4,8 @@ import pytest
 
 from localoffer.imports.values.text import strip_markup
 
+pytestmark = pytest.mark.everyday
+
 
 @pytest.mark.parametrize(
     ("text", "expected"),

@@ -4,6 +4,8 @@ import pytest
 
 from localoffer.imports.values.waits import read_wait_cell
 
+pytestmark = pytest.mark.everyday
+
 
 @pytest.mark.parametrize("cell", ["6", "About 6", "up to 6"])
 def test_a_number_takes_its_unit_from_the_heading(cell):

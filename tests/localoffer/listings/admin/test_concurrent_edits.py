@@ -26,7 +26,6 @@ def edit_url(club: Service) -> str:
     return reverse("service:edit", args=[club.pk])
 
 
-@pytest.mark.slow
 def test_nothing_is_saved_until_the_other_changes_are_on_the_screen(editor: Client, club: Service) -> None:
     form = form_of(editor, edit_url(club))
     Service.objects.update(waiting_open=False, waiting_weeks=9, status="temporarily closed")
@@ -50,7 +49,6 @@ def test_nothing_is_saved_until_the_other_changes_are_on_the_screen(editor: Clie
     ]
 
 
-@pytest.mark.slow
 def test_concurrently_deleted_schedule_is_not_restored(editor: Client, club: Service) -> None:
     form = form_of(editor, edit_url(club))
     Schedule.objects.filter(opens_at="10:00").delete()
@@ -62,7 +60,6 @@ def test_concurrently_deleted_schedule_is_not_restored(editor: Client, club: Ser
     assert [f"{time.opens_at:%H:%M}" for time in club.schedules.all()] == ["11:00"]
 
 
-@pytest.mark.slow
 def test_a_row_that_a_colleague_added_is_shown_beside_the_readers(editor: Client, club: Service) -> None:
     form = form_of(editor, edit_url(club))
     form |= {"cost_options-TOTAL_FORMS": "1", "cost_options-0-amount": "3"}
@@ -75,7 +72,6 @@ def test_a_row_that_a_colleague_added_is_shown_beside_the_readers(editor: Client
     assert sorted(Service.objects.get().cost_options.values_list("amount", flat=True)) == [3, 5]
 
 
-@pytest.mark.slow
 def test_deleting_a_row_that_a_colleague_corrected_needs_a_second_look(editor: Client, club: Service) -> None:
     prices = club.cost_options.model.objects
     prices.create(service=club, amount=3)
@@ -88,7 +84,6 @@ def test_deleting_a_row_that_a_colleague_corrected_needs_a_second_look(editor: C
     assert prices.get().amount == 4
 
 
-@pytest.mark.slow
 def test_two_peoples_days_are_never_combined(editor: Client, club: Service) -> None:
     form = form_of(editor, edit_url(club))
     editor.post(edit_url(club), form | {"schedules-0-byday": "TU"})
@@ -100,7 +95,6 @@ def test_two_peoples_days_are_never_combined(editor: Client, club: Service) -> N
     assert Schedule.objects.get(opens_at="10:00").byday == "WE"
 
 
-@pytest.mark.slow
 def test_suspending_is_never_refused_as_out_of_date(editor: Client, club: Service) -> None:
     superuser = sign_in("Superuser")
     url = reverse("service:suspend", args=[club.pk])

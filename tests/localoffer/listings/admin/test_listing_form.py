@@ -119,6 +119,7 @@ def test_publishing_returns_to_the_filtered_list_even_after_a_preview(editor, li
     assert response.url == "/admin/service/?kind=activity"
 
 
+@pytest.mark.everyday
 def test_saving_does_not_lead_to_another_site(editor):
     response = editor.post(ADD, form_of(editor, ADD) | CLUB | {"next": "https://example.org/"})
 

@@ -259,7 +259,6 @@ def terms(service: Service) -> set[tuple[str, str]]:
     return {(link.term.vocabulary.code, link.term.code) for link in service.terms.all()}
 
 
-@pytest.mark.slow
 def test_needs_and_topics_are_separate_nested_fields(editor: Client, sunbeams: Service) -> None:
     page = BeautifulSoup(editor.get(edit_url(sunbeams)).content, "html.parser")
 
@@ -291,7 +290,6 @@ def test_editor_sets_listing_terms(editor: Client, sunbeams: Service) -> None:
     assert "things-to-do" in document.codes["topic"]
 
 
-@pytest.mark.slow
 def test_a_term_of_another_vocabulary_is_refused(editor: Client, sunbeams: Service) -> None:
     values = form_of(editor, edit_url(sunbeams))
 
@@ -301,7 +299,6 @@ def test_a_term_of_another_vocabulary_is_refused(editor: Client, sunbeams: Servi
     assert terms(sunbeams) == {("need", "autism")}
 
 
-@pytest.mark.slow
 def test_saving_without_a_change_of_terms_leaves_their_history_alone(editor: Client, sunbeams: Service) -> None:
     before = ServiceTerm.history.count()
 
@@ -310,7 +307,6 @@ def test_saving_without_a_change_of_terms_leaves_their_history_alone(editor: Cli
     assert ServiceTerm.history.count() == before
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("term", "whole"), [("autism", "things-to-do"), ("communication-and-interaction", "autism"), ("autism", "autism")]
 )
@@ -429,7 +425,6 @@ def test_unreadable_schedule_days_are_rejected(editor: Client, sunbeams: Service
     assert "byday" in response.context["form"].formsets["schedules"].errors[0]
 
 
-@pytest.mark.slow
 def test_fortnightly_schedule_needs_a_start_date_unless_imported(editor: Client, sunbeams: Service) -> None:
     place = sunbeams.places.get()
     url = reverse("serviceatlocation:edit", args=[place.pk])
@@ -458,7 +453,6 @@ def test_an_editor_hides_an_address(editor: Client, sunbeams: Service) -> None:
     assert Location.objects.get().accessibility.get().answer == "yes"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("changed", "point"),
     [
@@ -479,7 +473,6 @@ def test_changing_postcode_clears_stale_coordinates(
     assert (place.latitude, place.longitude) == point
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["organization", "location", "term", "source", "schoolterm", "bankholiday", "service"])
 def test_every_list_and_empty_form_opens(editor: Client, sunbeams: Service, name: str) -> None:
     assert editor.get(reverse(f"{name}:index")).status_code == 200

@@ -60,6 +60,7 @@ def test_answers_become_a_schedule(answers, expected):
     assert schedule.opens_at == time(10)
 
 
+@pytest.mark.everyday
 @pytest.mark.parametrize(
     ("answers", "field", "code"),
     [

@@ -6,6 +6,8 @@ from django.core.exceptions import ValidationError
 from cms.launch.site_import.extraction.content import extract_content
 from cms.launch.site_import.extraction.repetition import find_repeated
 
+pytestmark = pytest.mark.everyday
+
 URL = "https://example.org/send/"
 
 

@@ -9,6 +9,8 @@ from cms.launch.site_import.conversion.parts import convert
 from cms.launch.site_import.extraction.content import extract_content
 from cms.launch.site_import.extraction.repetition import find_repeated
 
+pytestmark = pytest.mark.everyday
+
 URL = "https://example.org/send/travel/buses"
 TEXT = "Apply for a bus pass by the end of June, and we will write to you in August."
 THEMES = [

@@ -8,6 +8,8 @@ from cms.launch.site_import.conversion.parts import convert
 from cms.launch.site_import.extraction.content import extract_content, read_candidates
 from cms.launch.site_import.extraction.repeats import list_repeats
 
+pytestmark = pytest.mark.everyday
+
 URL = "https://example.org/send/"
 LINKS = '<ul><li><a href="/news">News</a></li><li><a href="/jobs">Jobs</a></li></ul>'
 MENU = f"<nav>{LINKS}</nav>"

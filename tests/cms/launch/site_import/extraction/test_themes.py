@@ -10,6 +10,8 @@ from cms.launch.site_import.extraction.repetition import find_repeated
 from cms.launch.site_import.extraction.selection import suggest_areas
 from signpost.inputs.text import decode_html
 
+pytestmark = pytest.mark.everyday
+
 DATA = Path(__file__).parents[1] / "data"
 TITLES = ["Transport", "Portage", "Short breaks", "Annual reviews"]
 MENU = "<ul>" + "".join(f'<li><a href="/send/{n}">Junk {title}</a></li>' for n, title in enumerate(TITLES)) + "</ul>"

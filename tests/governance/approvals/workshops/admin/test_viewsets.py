@@ -25,7 +25,6 @@ def default(initial_data):
     return initial_data["default"]
 
 
-@pytest.mark.slow
 def test_the_lead_officer_completes_it_in_the_admin(lead, draft, default):
     edition_url = reverse("governance_admin:edition", args=[draft.pk])
     plan, url, cancel = (reverse(f"workshops_admin:{name}", args=[draft.pk]) for name in ("plan", "complete", "cancel"))
@@ -47,7 +46,6 @@ def test_the_lead_officer_completes_it_in_the_admin(lead, draft, default):
     assert routes.workshop_for(draft) is None
 
 
-@pytest.mark.slow
 def test_a_clerk_sets_up_the_default_route_in_the_admin(cast, default):
     registers.remove_stage(stage=approval_routes.workshop_stage(default), reason="Start again.", by=cast.clerk)
     default.name = "Old route"

@@ -1,6 +1,5 @@
 """The screen for comments held for safeguarding. All text is model-written."""
 
-import pytest
 from django.urls import reverse
 
 from governance.coproduction.consultations.actions import comments
@@ -13,7 +12,6 @@ from tests.governance.coproduction.consultations.support import COMMENT_TEXT, CR
 from tests.governance.support import officers
 
 
-@pytest.mark.slow
 def test_only_a_moderator_reads_and_releases_a_referred_comment(lead, cast, consultation):
     comment = consultation.comments.create(token="t", section=0, text=COMMENT_TEXT)
     comments.approve_comment(comment=comment, public_text=COMMENT_TEXT, by=cast.lead)

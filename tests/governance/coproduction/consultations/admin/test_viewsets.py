@@ -3,8 +3,6 @@
 import csv
 import io
 
-import pytest
-
 from governance.coproduction import actions as coproduction
 from governance.coproduction.consultations.admin.forms import ModerationForm
 from governance.models import Consultation, ConsultationComment
@@ -21,7 +19,6 @@ def test_export_escapes_formulas_and_omits_held_comments(lead, consultation):
     assert [(row["Section"], row["Text"]) for row in rows] == [("What we will do", "'=1+1")]
 
 
-@pytest.mark.slow
 def test_lead_creates_moderates_tags_and_publishes_in_the_admin(lead, cast, edition, days_later):
     theme = coproduction.save_theme(edition=edition, title="Clubs", you_said="More", engagements=[], by=cast.lead)
     invalid = lead.post("/admin/consultations/new/", consultation_details(9, 8) | {"edition": edition.pk})

@@ -49,7 +49,6 @@ def module_data(quorate_board_data):
     return quorate_board_data
 
 
-@pytest.mark.slow
 def test_item_can_be_removed_until_agenda_is_published(cast, clerk, upcoming_meeting):
     strategy = upcoming_meeting.agenda.get()
     agenda.list_item(meeting=upcoming_meeting, title="The plan", by=cast.clerk)
@@ -93,7 +92,6 @@ def test_item_is_made_private_with_public_title_and_summary(clerk, upcoming_meet
     assert "Public title: “A contract”. A provider was chosen." in shown
 
 
-@pytest.mark.slow
 def test_leaving_and_returning_is_recorded(clerk, item, members):
     prefix = f"member-{members[0].pk}"
     sent = {f"{prefix}-state": "present", f"{prefix}-mode": "in_room", f"{prefix}-left_at": "14:30"}
@@ -139,7 +137,6 @@ def test_votes_mover_and_conditions_are_recorded_with_the_decision(clerk, item, 
     )
 
 
-@pytest.mark.slow
 def test_add_condition_works_without_javascript(clerk, item):
     response = record(clerk, item, "add-condition", conditions=1, **{"condition-0-text": "Finance signs it off."})
 
@@ -150,7 +147,6 @@ def test_add_condition_works_without_javascript(clerk, item):
     assert not Decision.records.exists()
 
 
-@pytest.mark.slow
 def test_interest_without_member_is_rejected_and_input_preserved(clerk, item):
     response = record(clerk, item, reasons="Families asked.", **{"interest-new-nature": "Works there"})
 
@@ -160,7 +156,6 @@ def test_interest_without_member_is_rejected_and_input_preserved(clerk, item):
     assert not Decision.records.exists()
 
 
-@pytest.mark.slow
 def test_concurrent_decision_preserves_every_field(cast, clerk, item, members):
     record_decision(
         agenda_item=item,
@@ -186,7 +181,6 @@ def test_concurrent_decision_preserves_every_field(cast, clerk, item, members):
         assert kept in shown
 
 
-@pytest.mark.slow
 def test_page_shows_last_save_and_minutes_preview(clerk, item):
     before = officers.text(clerk.get(get_step_url(item.meeting, Step.MINUTES)))
     record(clerk, item)
@@ -208,7 +202,6 @@ def set_confirmation_method(board: Body, manner: Terms.Confirming) -> None:
         held.save(update_fields=["confirming"])
 
 
-@pytest.mark.slow
 def test_a_second_officer_confirms_from_the_signed_sheet(cast, clerk, item):
     set_confirmation_method(cast.board, Terms.Confirming.SHEET)
     second = registers.save_record(
@@ -249,7 +242,6 @@ def test_a_decision_is_published_from_the_item(clerk, item):
     assert DecisionNotice.objects.get().decision == Decision.records.get()
 
 
-@pytest.mark.slow
 def test_external_record_needs_only_the_decision(cast, elsewhere, clerk):
     meeting = schedule.schedule_meeting(body=elsewhere, starts_at=recent_start_time(), in_the_past=True, by=cast.clerk)
     item = agenda.list_item(meeting=meeting, title="Budget", recommendation="That it be noted.", by=cast.clerk)

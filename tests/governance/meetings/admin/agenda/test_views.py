@@ -27,7 +27,6 @@ def module_data(quorate_board_data):
     return quorate_board_data
 
 
-@pytest.mark.slow
 def test_an_item_that_came_up_at_the_meeting_is_added_with_the_chairs_reason(cast, clerk, item):
     papers.publish_papers(meeting=item.meeting, by=cast.clerk)
     adds = reverse("governance_admin:meeting-items", args=[item.meeting_id])
@@ -40,7 +39,6 @@ def test_an_item_that_came_up_at_the_meeting_is_added_with_the_chairs_reason(cas
     assert item.meeting.agenda.get(title="A burst pipe").urgent_reason == "A school is closed."
 
 
-@pytest.mark.slow
 def test_an_item_sent_twice_is_on_the_agenda_once(clerk, meeting):
     url = reverse("governance_admin:meeting-items", args=[meeting.pk])
 
@@ -51,7 +49,6 @@ def test_an_item_sent_twice_is_on_the_agenda_once(clerk, meeting):
     assert "“Budget” is already on this agenda as item 2." in again
 
 
-@pytest.mark.slow
 def test_inquorate_item_offers_limited_outcomes(cast, clerk, item, members):
     sent = {f"item-{item.pk}-taken_at": "15:00", "save": "yes", f"item-{item.pk}-interest-new-left_room": "on"}
     for membership in members[1:]:
@@ -77,7 +74,6 @@ def test_nothing_can_be_recorded_before_the_meeting_starts(cast, clerk, submissi
     assert 'name="record"' not in shown
 
 
-@pytest.mark.slow
 def test_saving_attendance_preserves_decision_input(clerk, item):
     sent = decision_data(item, reasons="Families asked for it.") | {"save": "yes"}
     del sent["record"]
@@ -103,7 +99,6 @@ def test_blank_wording_is_rejected_and_input_preserved(clerk, item):
     assert not Decision.records.exists()
 
 
-@pytest.mark.slow
 def test_concurrent_decision_is_reported_and_input_preserved(cast, clerk, item):
     record_decision(
         agenda_item=item,
@@ -124,7 +119,6 @@ def test_concurrent_decision_is_reported_and_input_preserved(cast, clerk, item):
     assert Decision.records.count() == 1
 
 
-@pytest.mark.slow
 def test_decided_item_has_no_decision_form_and_refuses_a_second_decision(clerk, item):
     url = reverse("governance_admin:item", args=[item.pk])
     clerk.post(url, decision_data(item))
@@ -137,7 +131,6 @@ def test_decided_item_has_no_decision_form_and_refuses_a_second_decision(clerk, 
     assert Decision.records.get() == first
 
 
-@pytest.mark.slow
 def test_invalid_decision_input_returns_422(clerk, item):
     for data in ({"taken_at": "25:99"}, {"outcome": "sold"}, {"outcome": ""}, {"minute_number": "9" * 99}):
         response = clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_data(item, **data))

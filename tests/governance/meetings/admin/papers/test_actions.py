@@ -31,7 +31,6 @@ def test_the_papers_go_out_from_the_meetings_page(clerk, upcoming_meeting):
     assert "Publish agenda and papers" not in shown
 
 
-@pytest.mark.slow
 def test_paper_is_listed_supplied_and_replaced(clerk, upcoming_meeting):
     item = upcoming_meeting.agenda.get()
     post_action(clerk, item, "paper", title="Costs")

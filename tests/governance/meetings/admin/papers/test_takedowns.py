@@ -30,7 +30,6 @@ def action_url(paper, name):
     return reverse("governance_admin:act", args=["paper", paper.pk, name])
 
 
-@pytest.mark.slow
 def test_replaced_paper_is_taken_down_after_the_meeting(client, send_board, meeting, paper, by):
     corrected = replace_paper(paper, by)
     papers.publish_papers(meeting=meeting, by=by)

@@ -17,7 +17,6 @@ def module_data(quorate_board_data):
     return quorate_board_data
 
 
-@pytest.mark.slow
 def test_concurrent_edit_of_minutes_is_detected(item, clerk):
     url = reverse("governance_admin:act", args=["meeting", item.meeting_id, "minutes"])
     opened = clerk.get(url).context["form"]["seen"].value()
@@ -32,7 +31,6 @@ def test_concurrent_edit_of_minutes_is_detected(item, clerk):
     assert Minutes.objects.get().text == "Both."
 
 
-@pytest.mark.slow
 def test_minutes_form_is_prefilled_from_decisions(clerk, item):
     record(clerk, item)
     form = officers.text(clerk.get(reverse("governance_admin:act", args=["meeting", item.meeting_id, "minutes"])))

@@ -119,7 +119,6 @@ def test_withdrawal_requires_a_reason(lead, edition):
     assert edition.state == EditionState.WITHDRAWN
 
 
-@pytest.mark.slow
 def test_unlisted_submission_can_return_to_draft(cast, lead, edition):
     approval_rounds.submit(cast, edition)
     assert "Return to draft" in officers.text(lead.get(tab(edition, "more")))
@@ -133,7 +132,6 @@ def test_unlisted_submission_can_return_to_draft(cast, lead, edition):
     assert "Check and submit" in officers.text(lead.get(page(edition)))
 
 
-@pytest.mark.slow
 def test_a_draft_that_differs_from_the_pin_is_shown_line_by_line(cast, lead, edition):
     approval_rounds.submit(cast, edition)
     approval_rounds.decide(cast, edition, outcome="referred_back")
@@ -149,7 +147,6 @@ def test_a_draft_that_differs_from_the_pin_is_shown_line_by_line(cast, lead, edi
     assert shown.index('aria-label="Versions"') < shown.index("Version locked on")
 
 
-@pytest.mark.slow
 def test_an_adopted_edition_shows_its_decisions_and_its_history(cast, edition):
     approval_rounds.adopt(cast, edition)
 
@@ -175,7 +172,6 @@ def test_unavailable_actions_show_their_reason(lead, edition):
     assert "<dt>Resubmit with minor changes</dt><dd>This draft has not been referred back" in shown
 
 
-@pytest.mark.slow
 def test_condition_is_shown_with_its_actions(cast, edition):
     approval_rounds.submit(cast, edition)
     approval_rounds.decide(cast, edition, outcome="approved_with_conditions")

@@ -38,7 +38,6 @@ def test_adopted_edition_is_public(client, adopted):
     assert Pin.objects.get().fingerprint in text_at(client, "/strategies/send-strategy/2026/approval/")
 
 
-@pytest.mark.slow
 def test_a_superseded_edition_leads_to_the_one_in_force(client, cast, adopted):
     adopt(cast, draft(cast, "Every child is heard twice.", slug="2030"))
 
@@ -51,7 +50,6 @@ def test_a_superseded_edition_leads_to_the_one_in_force(client, cast, adopted):
     assert "/strategies/send-strategy/2026/" in text_at(client, HISTORY_URL)
 
 
-@pytest.mark.slow
 def test_old_approval_links_to_replacement_edition(client, cast, adopted):
     approval = Decision.records.get(body__slug="send-board")
     assert "Replaced by a later version" not in text_at(client, approval.get_absolute_url())
@@ -109,7 +107,6 @@ def test_the_text_of_a_decision_comes_from_its_pin(client, adopted):
     assert TEXT in text_at(client, f"/decisions/{decision.pk}/text/")
 
 
-@pytest.mark.slow
 def test_a_decision_says_when_something_else_is_published_now(client, cast, adopted):
     adopt(cast, draft(cast, "Every child is heard twice.", slug="2030"))
     decision = Decision.records.filter(submission__passage__edition=adopted).first()
@@ -134,7 +131,6 @@ def test_decision_json_schema(client, adopted):
     assert record["fingerprint"] == Pin.objects.get().fingerprint
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("query", "found"),
     [
@@ -184,7 +180,6 @@ def test_nobody_is_named_beyond_their_public_form(client, cast, adopted):
             assert person.name not in shown
 
 
-@pytest.mark.slow
 def test_decision_without_ledger_entry_is_hidden(client, cast, adopted):
     urls = [
         "/decisions/",

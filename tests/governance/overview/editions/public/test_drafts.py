@@ -47,7 +47,6 @@ def test_submitted_edition_is_in_the_history_and_has_no_address_of_its_own(clien
     assert client.get("/strategies/send-strategy/2026/").status_code == 404
 
 
-@pytest.mark.slow
 def test_adopted_edition_becomes_public_on_effective_date_without_job(client):
     cast = boards(effective_after_days=10)
     edition = adopt(cast, draft(cast, TEXT))
@@ -145,7 +144,6 @@ def test_a_decision_is_a_draft_until_it_is_confirmed(client, cast):
     assert "Draft, not yet confirmed" in text_at(client, "/decisions/")
 
 
-@pytest.mark.slow
 def test_an_imported_decision_says_that_its_text_is_not_held(client, cast):
     self_evaluation = editions.create_document(
         title="Self-evaluation", slug="sef", kind="sef", overseen_by=cast.board, by=BY
@@ -207,7 +205,6 @@ def test_exempt_decision_and_text_are_hidden(client, cast):
     assert "Secret words" not in text_at(client, "/decisions/")
 
 
-@pytest.mark.slow
 def test_an_invented_edition_is_marked(client, cast):
     edition = draft(cast, TEXT)
     edition.provenance = Edition.Provenance.INVENTED
@@ -219,7 +216,6 @@ def test_an_invented_edition_is_marked(client, cast):
     assert "Invented" in text_at(client, f"/decisions/{Decision.records.first().pk}/")
 
 
-@pytest.mark.slow
 def test_the_page_of_a_decision_is_there_before_its_edition_is_public(client, cast):
     edition = draft(cast, TEXT)
     submit(cast, edition)

@@ -154,7 +154,6 @@ def test_a_plan_with_its_own_dates_is_followed_by_another(cast, lead):
     assert copy.due_on == date(2082, 2, 1)
 
 
-@pytest.mark.slow
 def test_a_plan_of_500_actions_is_carried_over(cast, lead):
     large = start_three_year_plan(cast)
     priority = large.priorities.get()

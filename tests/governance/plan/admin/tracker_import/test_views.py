@@ -22,7 +22,6 @@ def year(initial_data):
     return initial_data["year"]
 
 
-@pytest.mark.slow
 def test_a_workbook_with_the_templates_headings_is_previewed_and_then_imported(send_board, year):
     lead = officers.signed_in(send_board.lead, role="Lead officer")
     workbook, file = Workbook(), BytesIO()

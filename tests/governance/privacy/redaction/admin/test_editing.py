@@ -14,8 +14,6 @@ from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.support import officers
 
-pytestmark = pytest.mark.slow
-
 
 def person(name):
     return Person.objects.get(user__email=f"{name}@example.org")

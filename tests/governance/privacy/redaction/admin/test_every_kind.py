@@ -1,6 +1,5 @@
 """Every public kind of record can be redacted, held and erased in the admin. A new kind needs a row in the demo."""
 
-import pytest
 from django.urls import reverse
 
 from governance.audit import integrity
@@ -47,7 +46,6 @@ def pick_row(kind):
     )
 
 
-@pytest.mark.slow
 @outbox.defer_indexing()  # each redaction would index every decision again
 def test_every_public_kind_can_be_redacted_held_and_erased(demonstration):
     monitoring, protection = (
@@ -81,7 +79,6 @@ def test_every_public_kind_can_be_redacted_held_and_erased(demonstration):
     assert integrity.verify().problems == ()
 
 
-@pytest.mark.slow
 def test_a_theme_does_not_take_the_heading_that_it_links_to_with_it(demonstration):
     monitoring, protection = (
         accounts.client_for(Person.objects.get(user__email=f"{name}@example.org").user)

@@ -100,7 +100,6 @@ def _exempt_item(committee) -> AgendaItem:
     return AgendaItem.objects.get(pk=item.pk)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("role", ["Governance officer", "Administrator", "Editor"])
 def test_exempt_text_is_hidden_from_other_boards(item, monitoring, role):
     # An existing redaction makes the public redaction rules run as well.
@@ -122,7 +121,6 @@ def test_outsider_sees_public_title_and_notice(item):
     assert MORE in decision
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("who", ["clerk", "chair", "lead", "member", "monitoring officer", "data protection officer"])
 def test_members_and_officers_can_read_exempt_item(committee, item, who):
     url = get_item_url(item)
@@ -159,7 +157,6 @@ def test_exempt_page_cannot_be_copied(committee, item):
     assert not Page.objects.filter(slug="copy").exists()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_pinned", [False, True])
 def test_changes_to_exempt_text_are_restricted(committee, item, is_pinned):
     """Both as a draft and as a snapshot that meets a condition, which is submitted to no body."""
@@ -176,7 +173,6 @@ def test_changes_to_exempt_text_are_restricted(committee, item, is_pinned):
     assert "pays less" not in answers.response_text(outsider_client("Governance officer").get(page))
 
 
-@pytest.mark.slow
 def test_amending_body_keeps_access_during_referral(committee):
     scrutiny, edition = making.board("Scrutiny", kind=LegalKind.COUNCIL_COMMITTEE), making.draft(committee)
     making.submit(edition, making.route(committee, scrutiny), committee)
@@ -314,7 +310,6 @@ def _iter_wagtail_urls(page: Page) -> Iterator[str]:
         yield f"{reverse('wagtail_bulk_action', args=['wagtailcore', 'page', action])}?id={page.pk}"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("role", ["Editor", "Lead officer", "Administrator"])
 def test_wagtail_views_hide_exempt_page_titles(item, role):
     client = outsider_client(role, post=Post.LEAD_OFFICER) if role == "Lead officer" else accounts.signed_in(role)

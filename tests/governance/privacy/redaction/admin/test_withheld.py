@@ -46,12 +46,10 @@ def withheld(initial_data) -> AgendaItem:
     return initial_data["withheld"]
 
 
-@pytest.mark.slow
 def test_withheld_text_is_hidden_from_other_boards(withheld):
     assert find_leaking_urls(outsider_client("Governance officer"), withheld, SECRET) == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("who", ["clerk", "monitoring officer", "auditor"])
 def test_authorised_officers_can_read_withheld_text(send_board, withheld, monitoring, who):
     client = {
@@ -85,7 +83,6 @@ def test_withheld_title_is_hidden_in_page_listings(withheld, found):
     assert SECRET not in shown
 
 
-@pytest.mark.slow
 def test_a_withheld_name_is_read_by_the_officers_of_the_bodies_they_sit_on(send_board, monitoring):
     seat = making.member(send_board.body, Seat.COUNCILLOR, "Bo Ray-Jones")
     redaction_actions.withhold(subject=seat, ground=Withholding.Ground.PERSONAL, by=monitoring)
