@@ -15,7 +15,7 @@ from wagtail.models import Page
 from cms.models import StandardPage
 from cms.models.document_versions import get_led_edition_ids
 from cms.translations.versions import actions, permissions
-from cms.translations.versions.public_text import find_public_text, get_edit_url
+from cms.translations.versions.public_text import find_public_texts, get_edit_url
 from governance.core.redaction.permissions import can_read_draft, redactor_for
 from governance.documents import approval_status
 from governance.documents.drafting.permissions import get_readable_documents
@@ -116,7 +116,10 @@ class ChooseEditionView(ActionView):
         editions = _get_editions(self.by)
         if self.object.version_of_id:
             editions = editions.filter(document=self.object.version_of_id)
-        choices: dict[Any, str] = {edition.pk: _describe(edition) for edition in editions}
+        public_ids = find_public_texts(edition.pk for edition in editions).keys()
+        choices: dict[Any, str] = {
+            edition.pk: _describe(edition, is_public=edition.pk in public_ids) for edition in editions
+        }
         if permissions.is_editor(self.by):
             choices[_NO_EDITION] = "None: it is an ordinary page"
         return choices
@@ -126,9 +129,9 @@ class ChooseEditionView(ActionView):
         actions.set_edition(page=self.object, edition_id=edition_id, is_easy_read=values["is_easy_read"], by=self.by)
 
 
-def _describe(edition: Edition) -> str:
+def _describe(edition: Edition, *, is_public: bool) -> str:
     status = edition.get_state_display().lower()
-    if not find_public_text(edition.pk):
+    if not is_public:
         status += ", not public"
     return f"{edition} ({status})"
 

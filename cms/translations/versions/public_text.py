@@ -1,9 +1,11 @@
 """Find out whether the public can read an edition, and label its Easy Reads and translations to match."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
 
+from django.db.models import prefetch_related_objects
 from django.http import HttpRequest
 from django.urls import reverse
 from django.utils import timezone
@@ -12,8 +14,8 @@ from django.utils.http import urlencode
 from cms.models import StandardPage
 from cms.translations.selectors import document_versions
 from governance.core.ledger.visibility import public_documents
-from governance.documents.selectors import DocumentOverview, get_document_overview
-from governance.models import Document, Edition
+from governance.documents.selectors import DocumentOverview, load_overviews
+from governance.models import Document, Edition, Pin
 from governance.overview.editions.public.presenters import map_snapshot_urls
 from governance.states import EditionState
 from governance.ui.public.cache import cache_as_public
@@ -48,43 +50,53 @@ class PublicText:
 
 def find_public_text(edition_id: int) -> PublicText | None:
     """Return None unless the edition has come into force, or a consultation, paper or decision shows its text."""
-    return _load_public_text(edition_id, timezone.localdate())
+    return find_public_texts([edition_id]).get(edition_id)
+
+
+def find_public_texts(edition_ids: Iterable[int]) -> dict[int, PublicText]:
+    """Return `find_public_text()` by edition ID, for those that have one."""
+    return _load_public_texts(frozenset(edition_ids), timezone.localdate())
 
 
 @cache_as_public
-def _load_public_text(edition_id: int, today: date) -> PublicText | None:
-    edition = Edition.objects.select_related("document").filter(pk=edition_id).first()
-    if edition is None or edition.is_withheld or edition.document.is_withheld:
-        return None
-    overview = get_document_overview(edition.document, today)
-    url = _find_url(edition, overview)
-    if not url:
-        return None
-    return PublicText(
-        title=edition.title,
-        url=url,
-        stage=_get_stage(edition, overview),
-        document_url=edition.document.get_absolute_url(),
-        in_force_id=overview.in_force.pk if overview.in_force else None,
-    )
+def _load_public_texts(edition_ids: frozenset[int], today: date) -> dict[int, PublicText]:
+    loaded = Edition.objects.filter(pk__in=edition_ids).select_related("document")
+    editions = [edition for edition in loaded if not (edition.is_withheld or edition.document.is_withheld)]
+    documents = list({edition.document for edition in editions})
+    prefetch_related_objects(documents, "editions")
+    overviews = {overview.document.pk: overview for overview in load_overviews(documents, today)}
+    urls = _find_urls(editions, overviews)
+    texts = {}
+    for edition in editions:
+        if edition.pk in urls:
+            overview = overviews[edition.document_id]
+            texts[edition.pk] = PublicText(
+                title=edition.title,
+                url=urls[edition.pk],
+                stage=_get_stage(edition, overview),
+                document_url=edition.document.get_absolute_url(),
+                in_force_id=overview.in_force.pk if overview.in_force else None,
+            )
+    return texts
 
 
-def _find_url(edition: Edition, overview: DocumentOverview) -> str:
-    access = overview.readings.get(edition.pk)
-    if access is None or not access.is_public:
-        return _find_draft_url(edition)
-    if access.pin and access.pin.is_withheld:
-        return ""
-    return edition.get_absolute_url()
+def _find_urls(editions: list[Edition], overviews: dict[int, DocumentOverview]) -> dict[int, str]:
+    urls = {}
+    drafts = []
+    for edition in editions:
+        access = overviews[edition.document_id].readings.get(edition.pk)
+        if access is None or not access.is_public:
+            drafts.append(edition)
+        elif not (access.pin and access.pin.is_withheld):
+            urls[edition.pk] = edition.get_absolute_url()
+    return urls | _find_draft_urls(drafts)
 
 
-def _find_draft_url(edition: Edition) -> str:
-    """Return the page with the newest public snapshot."""
-    urls = map_snapshot_urls([edition], consulted_on=[edition])
-    for pin in edition.pins.filter(pk__in=urls).order_by("-pinned_at", "-pk"):
-        if not pin.is_withheld:
-            return urls[pin.pk]
-    return ""
+def _find_draft_urls(editions: list[Edition]) -> dict[int, str]:
+    """Return the page with each edition's newest public snapshot."""
+    urls = map_snapshot_urls(editions, consulted_on=editions)
+    pins = Pin.objects.filter(pk__in=urls, edition__in=editions).order_by("pinned_at", "pk")
+    return {pin.edition_id: urls[pin.pk] for pin in pins if not pin.is_withheld}
 
 
 def _get_stage(edition: Edition, overview: DocumentOverview) -> Stage:

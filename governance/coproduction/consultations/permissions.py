@@ -1,5 +1,6 @@
 """Decide whether a draft can be circulated, and whether a link to it still works."""
 
+from collections.abc import Collection
 from dataclasses import dataclass
 
 from django.db.models import Q, QuerySet
@@ -7,7 +8,7 @@ from wagtail.models import Page
 
 from governance.core.redaction.permissions import restricted_pages
 from governance.documents.actions import snapshots
-from governance.models import CLOSED, Consultation, Edition, Pin, PinnedFile, Reviewer
+from governance.models import CLOSED, Consultation, Edition, Passage, Pin, PinnedFile, Reviewer
 from governance.models.hiding import cleaned_copies
 from governance.models.hiding.hidden import withheld_parts
 from governance.models.hiding.matching import normalize_text, split_paragraphs
@@ -27,13 +28,20 @@ NOT_CLEANED = ErrorDetail(
 
 
 def validate_shareable(edition: Edition) -> list[str]:
+    return validate_each_shareable([edition])[edition]
+
+
+def validate_each_shareable(editions: Collection[Edition]) -> dict[Edition, list[str]]:
     is_exempt = (
         Q(submissions__access__in=CLOSED)
         | Q(submissions__agenda_items__access__in=CLOSED)
         | Q(submissions__pin__papers__access__in=CLOSED)
     )
-    if edition.passages.filter(is_exempt).exists():
-        return [EXEMPT]
+    exempt_ids = set(Passage.objects.filter(is_exempt, edition__in=editions).values_list("edition", flat=True))
+    return {edition: [EXEMPT] if edition.pk in exempt_ids else _validate_not_redacted(edition) for edition in editions}
+
+
+def _validate_not_redacted(edition: Edition) -> list[str]:
     if edition.page_id not in restricted_pages():
         return []
     # A redacted copy that was only circulated leaves the draft free to be cleaned and shared again.

@@ -7,7 +7,7 @@ from django.utils import timezone
 
 from governance.models import AgendaItem, BoardReport, Document, Indicator, Person
 from governance.plan import selectors as plan_selectors
-from governance.plan.rounds.selectors import list_rounds
+from governance.plan.rounds.selectors import group_rounds_by_plan
 from governance.reports import actions, selectors
 from governance.ui.base_forms import ActionModelForm, BaseActionForm
 from governance.ui.fields import DayInput, set_choices, textarea
@@ -95,8 +95,9 @@ class ReportForm(ActionModelForm):
         is_highlight = report.kind == BoardReport.Kind.HIGHLIGHT
         labels = {} if is_highlight and report.plan else {"": "The main plan on the report’s date"}
         self.scopes: dict[str, dict[str, Any]] = {"": {"plan": None, "round": None}}
+        rounds_by_plan = group_rounds_by_plan() if is_highlight else {}
         for year in plan_selectors.approved_years():
-            rounds = list_rounds(year).reverse() if is_highlight else ()
+            rounds = rounds_by_plan.get(year.key, [])
             for update_round in rounds:
                 labels[f"round-{update_round.pk}"] = (
                     f"{year}: {update_round} ({'closed' if update_round.closed_on else 'still open'})"

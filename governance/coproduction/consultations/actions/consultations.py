@@ -10,7 +10,7 @@ from governance.core.ledger import chain
 from governance.core.permissions import validate_document_lead
 from governance.documents.actions import snapshots
 from governance.exceptions import raise_if_errors
-from governance.models import Consultation, Edition, Person, StakeholderGroup
+from governance.models import Consultation, Edition, Passage, Person, StakeholderGroup
 from governance.models.submissions import CLOSED
 from governance.states import EditionState
 from signpost.dates import format_date
@@ -112,10 +112,15 @@ def validate_create(*, edition: Edition, by: Person) -> list[str]:
 
 
 def validate_not_exempt(edition: Edition) -> list[str]:
-    if edition.passages.filter(submissions__access__in=CLOSED).exists():
-        message = "This draft was submitted as an exempt or confidential item, so it cannot be published."
-        return [ErrorDetail(message, code="edition_exempt")]
-    return []
+    return validate_each_not_exempt([edition])[edition]
+
+
+def validate_each_not_exempt(editions: Collection[Edition]) -> dict[Edition, list[str]]:
+    exempt = Passage.objects.filter(edition__in=editions, submissions__access__in=CLOSED)
+    exempt_ids = set(exempt.values_list("edition", flat=True))
+    message = "This draft was submitted as an exempt or confidential item, so it cannot be published."
+    error = ErrorDetail(message, code="edition_exempt")
+    return {edition: [error] if edition.pk in exempt_ids else [] for edition in editions}
 
 
 def validate_update(*, consultation: Consultation, by: Person) -> list[str]:

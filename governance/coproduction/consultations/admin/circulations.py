@@ -20,7 +20,10 @@ from governance.coproduction.consultations.actions import circulations, comments
 from governance.coproduction.consultations.actions.circulations import Invitee
 from governance.coproduction.consultations.admin.forms import get_drafts_led_by
 from governance.coproduction.consultations.admin.viewsets import BaseConsultationViewSet, ReferView
-from governance.coproduction.consultations.permissions import get_redacted_copies, validate_shareable
+from governance.coproduction.consultations.permissions import (
+    get_redacted_copies,
+    validate_each_shareable,
+)
 from governance.coproduction.selectors import get_event_groups
 from governance.core.emails import absolute_url
 from governance.core.files import snapshot_html
@@ -117,8 +120,10 @@ class NewCirculationForm(CleanedDraftMixin, DraftAttachmentsMixin, CirculationFo
     reviewers = ReviewersField()
 
     def configure(self, about: Consultation) -> None:
-        set_queryset(self, "edition", get_drafts_led_by(get_current_person(self.request)))
-        offer_valid_choices(self, "edition", validate_shareable)
+        drafts = get_drafts_led_by(get_current_person(self.request))
+        errors = validate_each_shareable(list(drafts))
+        set_queryset(self, "edition", drafts)
+        offer_valid_choices(self, "edition", lambda draft: errors.get(draft, []))
         self.fields["edition"].initial = self.request.GET.get("edition")
         self.suggest("closes_on", timezone.localdate() + _DEFAULT_PERIOD)
         self.ask_about_selected_draft()

@@ -76,8 +76,10 @@ class NewConsultationForm(DraftAttachmentsMixin, ConsultationForm):
         fields = [*ConsultationForm.Meta.fields, "asks_agreement"]
 
     def configure(self, about: Consultation) -> None:
-        set_queryset(self, "edition", get_drafts_led_by(get_current_person(self.request)))
-        offer_valid_choices(self, "edition", consultations.validate_not_exempt)
+        drafts = get_drafts_led_by(get_current_person(self.request))
+        errors = consultations.validate_each_not_exempt(list(drafts))
+        set_queryset(self, "edition", drafts)
+        offer_valid_choices(self, "edition", lambda draft: errors.get(draft, []))
         self.fields["edition"].initial = self.request.GET.get("edition")
         self.initial["opens_on"] = timezone.localdate()
         self.ask_about_selected_draft()

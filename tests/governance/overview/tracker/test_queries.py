@@ -4,6 +4,7 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
+from cms.models import StandardPage
 from tests import accounts
 from tests.governance.support import approval_rounds, officers
 from tests.governance.support.large_plans import count_queries
@@ -13,10 +14,14 @@ pytestmark = pytest.mark.django_db
 
 
 def count_all(documents, editor):
+    lead = officers.signed_in(documents.cast.lead)
     pages = documents.list_pages() | {
         "Public list": (Client(), "/strategies/"),
         "Action owner's home page": (officers.signed_in(documents.cast.chair), "/admin/"),
-        "Rounds": (officers.signed_in(documents.cast.lead), reverse("rounds_admin:index")),
+        "Rounds": (lead, reverse("rounds_admin:index")),
+        "New circulation": (lead, reverse("circulations_admin:add")),
+        "New consultation": (lead, reverse("consultations_admin:add")),
+        "Choice of version": (editor, reverse("choose-document-version", args=[StandardPage.objects.first().pk])),
         "Editor's list": (editor, reverse("drafts:index")),
     }
     return {name: count_queries(client, url) for name, (client, url) in pages.items()}
