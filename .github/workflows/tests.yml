@@ -31,7 +31,7 @@ jobs:
         # A pull request runs the first two tiers. The weekly run tests everything, and audits the packages.
         target: >-
           ${{ github.event_name == 'pull_request'
-          && fromJSON('["test", "ci-sqlite", "ci-postgresql", "ci-cluster", "test-package"]')
+          && fromJSON('["test", "check", "ci-sqlite", "ci-postgresql", "ci-cluster", "test-package"]')
           || fromJSON('["test-all", "audit"]') }}
     steps:
       - uses: actions/checkout@v5
