@@ -14,6 +14,7 @@ from tests.journeys.support import Browser
 
 pytestmark = pytest.mark.everyday
 
+BRISTOL_POSTCODE = ("BS1 1AA", 359905.0, 172440.0, "E06000023")
 TITLE = "Every child belongs"
 SUMMARY = "Every child is heard, and gets help early."
 
@@ -29,6 +30,7 @@ def test_one_command_fourteen_forms_and_three_passwords_lead_to_an_approved_stra
     lead, clerk, chair = Browser(forms), Browser(forms), Browser(forms)
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr("cms.bootstrap.static_files.collect", lambda: None)
+        patch.setattr("search.areas.directory.read_package", lambda starts=(): [BRISTOL_POSTCODE])
         call_command("set_up", "--area", "E06000023", "--admin-email", "lead@example.org", stdout=output)
 
     lead.accept_invitation(output.getvalue())
