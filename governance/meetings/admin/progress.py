@@ -20,6 +20,7 @@ from governance.rules import exempt_information
 from governance.states import HAS_MET, TO_COME, MeetingState
 from governance.ui.meeting_steps import Step, get_step_url
 from governance.ui.record_urls import get_correction_url, get_item_url
+from signpost.caching.expiry import has_passed
 
 
 @dataclass(frozen=True)
@@ -90,7 +91,7 @@ class Progress:
     def __init__(self, meeting: Meeting, by: Person | None) -> None:
         self.meeting = meeting
         self.by = by
-        self.is_upcoming = meeting.state in TO_COME and meeting.starts_at > timezone.now()
+        self.is_upcoming = meeting.state in TO_COME and not has_passed(meeting.starts_at, timezone.now())
         self.has_started = meeting.state in TO_COME | HAS_MET and not self.is_upcoming
 
     @cached_property

@@ -50,8 +50,7 @@ def get_steps_by_meeting(meetings: Collection[Meeting], on: date | None = None) 
     if not meetings:
         return {}
     ids = frozenset(meeting.pk for meeting in meetings)
-    started_count = sum(meeting.starts_at <= timezone.now() for meeting in meetings)
-    return _load_steps(ids, on or timezone.localdate(), started_count)
+    return _load_steps(ids, on or timezone.localdate())
 
 
 def may_have_steps(on: date) -> Q:
@@ -82,11 +81,7 @@ def may_have_steps(on: date) -> Q:
 
 
 @cache_until_changed
-def _load_steps(meeting_ids: frozenset[int], on: date, started_count: int) -> dict[int, list[MeetingStep]]:
-    """Return the meetings' steps, cached until the data changes.
-
-    `started_count` is unused here. It varies the cache key, because no table changes when a meeting starts.
-    """
+def _load_steps(meeting_ids: frozenset[int], on: date) -> dict[int, list[MeetingStep]]:
     later = Meeting.objects.filter(body=OuterRef("body"), state__in=HAS_MET, starts_at__gt=OuterRef("starts_at"))
     next_met_at = Subquery(later.order_by("starts_at").values("starts_at")[:1])
     steps = {}

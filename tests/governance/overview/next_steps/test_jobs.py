@@ -621,3 +621,17 @@ def test_a_conditions_task_appears_when_its_meeting_starts():
     assert not is_task()
     with making.clock(starts_at + timedelta(minutes=1)):
         assert is_task()
+
+
+def test_a_meetings_task_changes_when_it_starts():
+    cast = approval_rounds.boards()
+    today = timezone.localdate()
+    starts_at = timezone.now() + timedelta(minutes=5)
+    schedule.schedule_meeting(body=cast.board, starts_at=starts_at, by=cast.clerk)
+
+    def is_task():
+        return any(task.title == Job.MARK_AS_HELD.sentence for task in todo.get_tasks(cast.clerk, on=today))
+
+    assert not is_task()
+    with making.clock(starts_at + timedelta(minutes=1)):
+        assert is_task()
