@@ -1,6 +1,6 @@
 """Put each test in one of three tiers. `tests/selection.py` adds the tier as a marker.
 
-A test is in the `ci` tier unless it is marked `everyday`, or something here leaves it for a release.
+A test is in the `ci` tier unless it is marked `everyday` or `release`, or something here leaves it for a release.
 """
 
 # The main journeys in a browser, and the privacy and sign-in rules that only a browser can show.
@@ -25,26 +25,18 @@ CI_ON_POSTGRESQL = (
     "tests/governance/test_migrations.py",
 )
 CI_ON_A_CLUSTER = ("tests/search/backends/test_contract.py",)
-# Crawls of the whole admin. Each takes minutes, and CI must finish in 50.
-ADMIN_CRAWLS = ("tests/cms/admin/test_dead_ends.py", "tests/cms/test_every_edit_screen.py")
 
 
 def get_tier(path, *, markers, vendor):
     """Return "everyday", "ci" or "release"."""
-    if "evaluation" in markers or "middle_release" in markers or path.startswith("tests/stress/"):
-        return "release"
-    if path.startswith(ADMIN_CRAWLS):
+    if markers & {"release", "evaluation"} or path.startswith("tests/stress/"):
         return "release"
     if path.startswith("tests/browser/"):
         return _ci_if_listed(path, CI_IN_A_BROWSER)
     if "cluster" in markers:
         return _ci_if_listed(path, CI_ON_A_CLUSTER)
     if vendor == "postgresql":
-        if "sweep" in markers or "older_release" in markers:
-            return "release"
         return _ci_if_listed(path, CI_ON_POSTGRESQL)
-    if "sweep" in markers and "older_release" in markers:
-        return "release"
     return "everyday" if "everyday" in markers else "ci"
 
 

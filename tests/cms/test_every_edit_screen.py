@@ -17,7 +17,7 @@ from tests.cms.support.admin_screens import OFFICERS, list_screens
 from tests.cms.support.two_tabs import read_tabs, try_two_tabs
 from tests.databases import rolled_back
 
-pytestmark = pytest.mark.usefixtures("demonstration")
+pytestmark = [pytest.mark.release, pytest.mark.usefixtures("demonstration")]
 
 MAX_RECORDS_OPENED = 5
 TRIED = "tried"

@@ -27,8 +27,7 @@ from tests import databases
 from tests.compat.releases import restore_release
 from tests.crawler import crawl
 
-MIDDLE_RELEASES = [pytest.param(release, marks=pytest.mark.middle_release) for release in range(2, 8)]
-RELEASES = [pytest.param(1, marks=pytest.mark.older_release), *MIDDLE_RELEASES, 8]
+RELEASES = [*(pytest.param(release, marks=pytest.mark.release) for release in range(1, 8)), 8]
 only_release_1 = pytest.mark.parametrize("release", RELEASES[:1], indirect=True)
 only_release_4 = pytest.mark.parametrize("release", RELEASES[3:4], indirect=True)
 only_release_5 = pytest.mark.parametrize("release", RELEASES[4:5], indirect=True)
@@ -404,7 +403,7 @@ def test_the_ledger_verifies(upgraded):
     assert " entries, whole. Head " in output.getvalue()
 
 
-@pytest.mark.sweep
+@pytest.mark.release
 def test_every_public_page_opens(upgraded, client):
     statuses = {}
     for path, response, _, _ in crawl(client):

@@ -221,6 +221,7 @@ def site_digests() -> dict[str, str]:
     return digests(*CHECKED_APPS) | {table: of_wagtail[table] for table in CHECKED_WAGTAIL_TABLES}
 
 
+@pytest.mark.release
 def test_auditor_cannot_change_anything(demonstration):
     client, page = signed_in("auditor"), Edition.objects.exclude(page=None).latest("pk").page.specific
     assert client.get("/admin/").status_code == 200

@@ -13,6 +13,8 @@ from cms.accounts.groups import ROLES
 from cms.models import User
 from tests.cms.admin.support import read_links, sign_in
 
+pytestmark = pytest.mark.release
+
 # How many records each screen is opened for.
 VISITS = 2
 # Bulk actions need ticked rows, and a preview's footer links to sign-in. Downloads and the manual are slow to build.

@@ -40,6 +40,7 @@ def describe_database():
     return description
 
 
+@pytest.mark.release
 def test_the_dump_and_the_migrations_give_the_same_database(new_database, monkeypatch):
     new_database()
     migrate(lambda step: None)

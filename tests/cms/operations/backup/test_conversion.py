@@ -64,7 +64,7 @@ def test_value_that_postgresql_rejects_is_located(source, column, value):
     assert column in str(raised.value)
 
 
-@pytest.mark.older_release
+@pytest.mark.release
 def test_release_1_site_moves_to_postgresql_and_is_upgraded(new_site, tmp_path, client):
     old = tmp_path / "old"
     with tarfile.open(databases.ROOT / "tests/compat/release_1/sqlite-site.tar.xz") as archive:

@@ -60,8 +60,13 @@ def test_demo_site_is_the_same_after_a_restore(demonstration, tmp_path, client):
         assert client.get("/").status_code == 200
 
 
+OLDER_BACKUPS = [(2, 589), (3, 1086), (7, 1552)]
+
+
 @pytest.mark.only_on("postgresql")
-@pytest.mark.parametrize(("release", "entries"), [(2, 589), (3, 1086), (7, 1552), (8, 1594)])
+@pytest.mark.parametrize(
+    ("release", "entries"), [*(pytest.param(*older, marks=pytest.mark.release) for older in OLDER_BACKUPS), (8, 1594)]
+)
 def test_an_earlier_releases_backup_is_restored(new_site, client, release, entries):
     run("restore", ROOT / f"tests/compat/release_{release}/postgresql-backup.zip")  # fails unless the ledger is intact
 

@@ -1,5 +1,6 @@
 """Every public kind of record can be redacted, held and erased in the admin. A new kind needs a row in the demo."""
 
+import pytest
 from django.urls import reverse
 
 from governance.audit import integrity
@@ -46,6 +47,7 @@ def pick_row(kind):
     )
 
 
+@pytest.mark.release
 @outbox.defer_indexing()  # each redaction would index every decision again
 def test_every_public_kind_can_be_redacted_held_and_erased(demonstration):
     monitoring, protection = (
