@@ -11,7 +11,7 @@ from django.utils import timezone
 from governance.core.ledger import corrections
 from governance.documents import approval_status, text_diff
 from governance.evidence.selectors import get_priority_evidence
-from governance.models import Decision, Indicator, Measure, PlanYear
+from governance.models import Ambition, Decision, Indicator, Measure, PlanYear, Priority
 from governance.plan import listings, measures, selectors
 from governance.plan.outturn.presenters import load_results
 from governance.plan.outturn.selectors import find_outturn
@@ -43,16 +43,16 @@ def priority(year: str, number: int) -> Content:
     plan_year = _find_year(year, _load_years(today))
     plan_priority = get_object_or_404(selectors.priorities(plan_year), number=number)
     progress = selectors.priority_progress(plan_priority)
-    rounds = selectors.closed_rounds(plan_year)
+    rounds = _load_rounds(plan_year)
     priority_measures = _load_measures(plan_year, today).get(progress.priority.pk, [])
     context = {
         **_build_plan_context(plan_year, today),
         "priority": plan_priority,
-        "evidence": get_priority_evidence(plan_priority, today),
+        "evidence": _load_evidence(plan_priority, today),
         "progress": progress,
         "overview": Overview(progress.actions, rounds),
         "round_corrections": corrections.get_public_corrections(rounds),
-        "open_round": get_open_round(plan_year),
+        "open_round": _load_open_round(plan_year),
         "timeline": Timeline(plan_year, today),
         "measures": priority_measures,
         "measure_totals": count_measures(priority_measures),
@@ -86,9 +86,27 @@ def list_plan_measures(indicator: Indicator) -> list[tuple[PlanYear, measures.Me
     ]
 
 
+# A progress update expires a plan's pages, but none of these.
+_load_all_years = cache_as_public(selectors.list_years)
+_load_rounds = cache_as_public(selectors.closed_rounds)
+_load_open_round = cache_as_public(get_open_round)
+_load_outturn = cache_as_public(find_outturn)
+_load_evidence = cache_as_public(get_priority_evidence)
+
+
+@cache_as_public
+def _load_priorities(year: PlanYear) -> list[Priority]:
+    return list(year.priorities.filter(is_removed=False))
+
+
+@cache_as_public
+def _load_ambitions(year: PlanYear) -> list[Ambition]:
+    return list(selectors.ambitions(year))
+
+
 @cache_as_public
 def _load_years(today: date) -> list[PlanYear]:
-    return selectors.approved_years(today)
+    return selectors.approved_years(today, years=_load_all_years())
 
 
 @cache_as_public
@@ -123,16 +141,16 @@ def _build_plan_context(year: PlanYear, today: date) -> dict[str, Any]:
         "has_started": year.starts_on <= today,
         "has_ended": year.ends_on < today,
         "main_plan": selectors.current_year(today, years=_load_years(today)),
-        "outturn": find_outturn(year, today),
+        "outturn": _load_outturn(year, today),
         "strategy": strategy,
-        "titles": choose_public_titles(list(year.priorities.filter(is_removed=False)), strategy),
+        "titles": choose_public_titles(_load_priorities(year), strategy),
     }
 
 
 def _render_year(year: PlanYear, years: list[PlanYear]) -> Content:
     today = timezone.localdate()
     plan = selectors.priorities_with_progress(year, today)
-    rounds = selectors.closed_rounds(year)
+    rounds = _load_rounds(year)
     others = [other for other in years if other != year]
     running = [other for other in others if other.starts_on <= today <= other.ends_on]
     previous = next((other for other in years if other.key == year.follows_id), None)
@@ -145,7 +163,7 @@ def _render_year(year: PlanYear, years: list[PlanYear]) -> Content:
         "other_years": [other for other in others if other not in running],
         "overview": Overview([action for progress in plan for action in progress.actions], rounds),
         "round_corrections": corrections.get_public_corrections(rounds),
-        "open_round": get_open_round(year),
+        "open_round": _load_open_round(year),
         "cards": [(progress, Overview(progress.actions, rounds)) for progress in plan],
         "measures": by_priority,
         "off_course": [measure for measure in measures.in_order(by_priority) if measure.verdict.is_on_course is False],
@@ -158,7 +176,7 @@ def _render_year(year: PlanYear, years: list[PlanYear]) -> Content:
         "revisions": revisions,
         "difference": _compare_with_first(revisions, year, today) if revisions else None,
         "origins": group_origins(plan),
-        "ambitions": list(selectors.ambitions(year)),
+        "ambitions": _load_ambitions(year),
         "labels": SHORT_LABELS,
     }
     return render_content("governance/plan/year.html", context)

@@ -607,8 +607,7 @@ def test_every_job_with_a_button_is_walked():
     assert walked == {job for job in Job if job.button}
 
 
-def test_a_conditions_task_appears_when_its_meeting_starts():
-    cast = approval_rounds.boards()
+def test_a_conditions_task_appears_when_its_meeting_starts(cast):
     _, decision = approve_with(cast, discharging=Condition.Discharging.BODY)
     today = timezone.localdate()
     starts_at = timezone.now() + timedelta(minutes=5)
@@ -623,8 +622,7 @@ def test_a_conditions_task_appears_when_its_meeting_starts():
         assert is_task()
 
 
-def test_a_meetings_task_changes_when_it_starts():
-    cast = approval_rounds.boards()
+def test_a_meetings_task_changes_when_it_starts(cast):
     today = timezone.localdate()
     starts_at = timezone.now() + timedelta(minutes=5)
     schedule.schedule_meeting(body=cast.board, starts_at=starts_at, by=cast.clerk)
