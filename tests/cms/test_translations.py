@@ -206,6 +206,7 @@ def test_a_governed_document_has_no_easy_read_block():
     assert "easy_read" not in StrategyPage.body.field.stream_block.child_blocks
 
 
+@pytest.mark.release
 def test_an_easy_read_version_is_labelled_and_linked_both_ways(client, home, settings, tmp_path, monkeypatch):
     settings.MEDIA_ROOT = tmp_path
     edition = governed_page.adopted_then_edited().edition

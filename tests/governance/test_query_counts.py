@@ -114,6 +114,7 @@ def test_register_queries_are_constant(query_counts, url):
     assert for_many <= for_few + 3, f"{for_few} for {FEW} items"
 
 
+@pytest.mark.release
 def test_register_queries_do_not_grow_with_editions(client, send_board):
     """Visibility is fetched in bulk for current, superseded and imported editions."""
     for slug in ("2020", "2021"):

@@ -164,6 +164,7 @@ def test_the_api_masks_a_venues_private_contact_in_every_listing_on_the_page(cli
     assert [service["description"] for service in listed] == ["Call (kept private)"] * 2
 
 
+@pytest.mark.release
 @pytest.mark.usefixtures("demonstration")
 def test_query_counts_after_a_listing_is_edited(client, django_assert_max_num_queries):
     grow_directory(Service.objects.count() + 1)

@@ -62,6 +62,7 @@ def test_a_checkout_keeps_its_files_wherever_the_command_runs(monkeypatch, tmp_p
     assert resources.site_directory() == pytestconfig.rootpath
 
 
+@pytest.mark.release
 def test_a_character_that_the_locale_lacks_is_escaped():
     command = [sys.executable, "-m", "signpost", "shell", "--no-imports", "-c", "print(chr(0x2019))"]
 
@@ -70,6 +71,7 @@ def test_a_character_that_the_locale_lacks_is_escaped():
     assert output.strip() == rb"\u2019"
 
 
+@pytest.mark.release
 def test_another_web_server_defaults_to_the_queue(tmp_path):
     script = f"""
 import os, pathlib, signpost.resources

@@ -111,6 +111,7 @@ class TestGovernedPages:
     def edition(self, shared_edition):
         return Edition.objects.get(pk=shared_edition.pk)
 
+    @pytest.mark.release
     @pytest.mark.parametrize("role", ROLES)
     def test_only_writers_edit_governed_pages_and_no_page_view_changes_governance_data(self, role, edition, urls):
         state = edition.state
@@ -160,6 +161,7 @@ def _digest(model: type[models.Model]) -> str:
 # Editors
 
 
+@pytest.mark.release
 def test_an_editor_sees_nothing_of_the_governance_section(demonstration):
     client = signed_in("editor")
     page = Edition.objects.filter(state=EditionState.IN_GOVERNANCE).latest("pk").page.specific

@@ -53,6 +53,7 @@ def test_the_dump_and_the_migrations_give_the_same_database(new_database, monkey
     assert from_dump == describe_database(), "Run make schema."
 
 
+@pytest.mark.release
 def test_later_migrations_are_applied_on_top_of_a_dump(new_database, monkeypatch, tmp_path):
     new_database()
     schema.load_dump()

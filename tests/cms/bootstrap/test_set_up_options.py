@@ -153,6 +153,7 @@ class TestArea:
             assert not re.search(r"(?i)coventry|\bCV\d", client.get(path).text), path
 
 
+@pytest.mark.release
 def test_bristol_is_loaded_from_the_package_with_its_three_neighbours(set_up):
     assert "neighbours: E06000022, E06000024, E06000025." in set_up("--area", BRISTOL)
     assert find_place("BS1 5TR")

@@ -144,6 +144,7 @@ def test_a_question_about_the_councils_work_finds_a_priority_once_it_is_approved
     assert url not in find(client, "what is the council doing about potholes")
 
 
+@pytest.mark.release
 def test_the_main_plans_priority_is_offered(client, cast):
     annual = plans.draft_plan(cast)
     longer = plans.start_three_year_plan(cast)

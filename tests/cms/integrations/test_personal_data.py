@@ -106,6 +106,7 @@ def find_traces():
     return {row.partition(":")[0] for row in dump_rows() if "quernb" in row.lower() or " 900461" in row}
 
 
+@pytest.mark.release
 def test_one_erasure_clears_every_copy(officer, user, client, tmp_path):
     create_council(tmp_path)
     owner = Organization.objects.create(name="Swim Trust", description=f"Founded by {NAME}.")
@@ -167,6 +168,7 @@ def plan_sheet(folder, *, description=DESCRIPTION, month="May", website=""):
     return populate_plan(create_plan(source=source, place=str(folder / "clubs.csv")))
 
 
+@pytest.mark.release
 def test_a_name_in_imported_text_is_found_and_erased_everywhere(officer, user, client, tmp_path):
     create_council(tmp_path)
     apply(plan=plan_sheet(tmp_path, website=f"Ask {NAME}"), by=user)
@@ -225,6 +227,7 @@ def test_a_changed_row_in_a_later_import_does_not_publish_the_name_again(officer
     assert "quernb" not in published.lower()
 
 
+@pytest.mark.release
 def test_an_imported_columns_heading_is_erased(officer, user, tmp_path):
     (tmp_path / "rota.csv").write_text("Name,Description,Li,Quernby\nPuffins,A lively club.,Monday,Friday\n")
     source = Source.objects.create(name="Rota")
@@ -241,6 +244,7 @@ def test_an_imported_columns_heading_is_erased(officer, user, tmp_path):
     assert "Friday" in str(listing.extra)
 
 
+@pytest.mark.release
 def test_a_day_code_and_a_date_are_left(officer):
     listing = add_listing(description="Ask Mo or May. We open on 3 May 2027.")
     Schedule.objects.create(service=listing, freq="WEEKLY", byday="MO")
@@ -315,6 +319,7 @@ def test_a_shared_contact_keeps_no_trace_of_an_erased_name(officer):
     assert find_traces() == set()
 
 
+@pytest.mark.release
 def test_erasing_a_name_deletes_a_contact_who_has_it(officer):
     add_contact(add_listing(description="Ask O'Quernby on 07700 900461."))
     assert (

@@ -111,6 +111,7 @@ def list_files(folder):
     return sorted(path.name for path in (folder / "media").rglob("*") if path.is_file())
 
 
+@pytest.mark.release
 def test_a_name_in_live_news_and_a_picture_is_then_in_no_table(erase, person, committed, client, tmp_path, settings):
     settings.PAGE_CACHE = True
     create_council(tmp_path)

@@ -367,6 +367,7 @@ def test_publishing_keeps_an_editors_review_date():
     assert get("one").page.specific.review_by == date(2020, 1, 1)
 
 
+@pytest.mark.release
 def test_set_up_dates_published_starter_guides_and_their_drafts():
     run()
     GuideIndexPage.objects.get().add_child(instance=GuidePage(title="Ours", summary="Ours", body="Ours"))

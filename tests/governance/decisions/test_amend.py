@@ -259,6 +259,7 @@ class TestInTheMeeting:
         else:
             assert (pending_submission(edition).body, pending_submission(edition).pin) == (send_board.body, amended)
 
+    @pytest.mark.release
     def test_second_amendment_goes_back_to_other_body(self, send_board, wellbeing, edition, submission):
         decide(send_board, edition)
         amend(send_board, wellbeing, edition)

@@ -98,6 +98,7 @@ def test_edition_follows_corrections_back_and_forth(send_board, wellbeing, editi
     assert edition.state == EditionState.IN_FORCE
 
 
+@pytest.mark.release
 def test_undoing_a_correction_restores_both_approvals(send_board, wellbeing, edition):
     first = making.decide(send_board, edition)
     making.decide(wellbeing, edition)
@@ -114,6 +115,7 @@ def test_undoing_a_correction_restores_both_approvals(send_board, wellbeing, edi
         assert [step.detail.split(".")[0] for step in get_route_steps(edition)[:2]] == ["Approved", "Approved"]
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("was_in_force", [False, True])
 @pytest.mark.parametrize(
     ("outcome", "state"), [(Outcome.REJECTED, EditionState.REJECTED), (Outcome.REFERRED_BACK, EditionState.DRAFTING)]
@@ -181,6 +183,7 @@ def test_correction_note_follows_the_date_and_outcome(client, send_board, editio
     assert f"{right.date_text}: approved. Corrected on" in officers.words(client.get(f"/decisions/{right.pk}/text/"))
 
 
+@pytest.mark.release
 def test_edition_in_force_returns_to_the_board_and_the_previous_one_is_restored(send_board, wellbeing, edition):
     previous = making.adopted(send_board, wellbeing, slug="2020")
     making.decide(send_board, edition)
@@ -194,6 +197,7 @@ def test_edition_in_force_returns_to_the_board_and_the_previous_one_is_restored(
     assert edition.state == EditionState.IN_FORCE
 
 
+@pytest.mark.release
 @pytest.mark.parametrize(("approvals", "mistaken"), [(1, 0), (2, 0), (2, 1)])
 def test_forgotten_condition_recalls_the_edition_until_it_is_changed(
     send_board, wellbeing, edition, approvals, mistaken
@@ -230,6 +234,7 @@ def test_wrong_sign_off_takes_the_edition_out_of_force(send_board, wellbeing, ed
     assert state_of(edition) == EditionState.IN_FORCE
 
 
+@pytest.mark.release
 def test_edition_adopted_by_a_correction_stays_readable_once_superseded(send_board, wellbeing, edition):
     making.decide(send_board, edition)
     correction = fix(wellbeing, making.decide(wellbeing, edition, Outcome.REJECTED), Outcome.APPROVED)
@@ -372,6 +377,7 @@ def test_lead_and_old_links_follow_an_edition_out_of_force(
     assert client.get(edition.get_absolute_url()).url == edition.document.get_absolute_url()
 
 
+@pytest.mark.release
 @pytest.mark.parametrize(("answer", "state"), [("yes", EditionState.IN_FORCE), ("no", EditionState.IN_GOVERNANCE)])
 def test_clerk_says_whether_a_reworded_condition_is_still_met(send_board, wellbeing, edition, answer, state):
     making.decide(send_board, edition)

@@ -200,6 +200,7 @@ class TestVoidingPrivateDecision:
             **changed,
         )
 
+    @pytest.mark.release
     def test_text_visibility_is_restored_immediately(self, client, send_board, submission, edition):
         decision = self.decided(send_board, submission)
         assert not urls_containing(crawl(client), edition.title)
@@ -210,6 +211,7 @@ class TestVoidingPrivateDecision:
         assert history_url(edition) in urls_containing(pages, f"Awaiting approval: {edition.title}")
         assert urls_containing(pages, self.NAME) == []
 
+    @pytest.mark.release
     def test_text_visibility_is_restored_by_correction(self, client, send_board, wellbeing, submission, edition):
         """The text had advanced to the next body in private."""
         decision = settle(send_board, self.decided(send_board, submission))
@@ -277,6 +279,7 @@ class TestVoidingPrivateDecision:
         submission.refresh_from_db()
         assert submission.access == Access.NOT_FOR_PUBLICATION
 
+    @pytest.mark.release
     @pytest.mark.parametrize(
         "undo",
         [void, lambda deciding_board, decision: void_by_correction(deciding_board, settle(deciding_board, decision))],

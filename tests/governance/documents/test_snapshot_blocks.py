@@ -167,6 +167,7 @@ def test_the_stored_copy_of_a_16_bit_scan_keeps_its_greys():
     assert PillowImage.open(BytesIO(data)).getpixel((0, 0)) == (128, 128, 128)
 
 
+@pytest.mark.release
 def test_new_readings_neither_alter_a_submitted_draft_nor_change_the_approved_text(send_board, wellbeing, route, draft):
     SiteSettings.objects.update_or_create(site=Site.objects.get(), defaults={"council_area_code": "E08000026"})
     indicator, _ = load(row(2022, 111), row(2023, 222))

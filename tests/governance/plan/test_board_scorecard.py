@@ -294,6 +294,7 @@ def list_screens_with(figure, screens):
     return [url for url, text in screens.items() if figure in text]
 
 
+@pytest.mark.release
 def test_governance_screens_show_a_private_figure_only_to_its_board_and_the_officers(cast):
     exclusions = Indicator.objects.get(slug="exclusions")
     save(exclusions, 2079, 79_130_246)

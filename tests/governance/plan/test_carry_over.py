@@ -70,6 +70,7 @@ def test_carrying_late_work_over_does_not_put_it_on_track(cast, old):
     assert list_actions(years.start_next_plan(previous=old.year, by=cast.lead))[0].status == "amber"
 
 
+@pytest.mark.release
 def test_the_first_due_date_and_status_survive_revisions_and_a_second_year(cast, old):
     revised = years.start_revision(year=old.year, reason="Delay.", by=cast.lead)
     action = content.edit_item(item=list_actions(revised)[0].action, changes={"due_on": date(2081, 7, 1)}, by=cast.lead)

@@ -212,6 +212,7 @@ def test_a_paper_is_not_compared_with_an_exempt_edition(cast, plan, why):
     assert papers.difference(paper).before.edition == plan.year.edition
 
 
+@pytest.mark.release
 def test_a_revised_target_is_shown_beside_the_first_one(cast, client, plan, why):
     waits = save_indicator(indicator=Indicator(title="Waits", slug="waits", unit="number"), by=cast.lead)
     first = years.start_revision(year=plan.year, **why)

@@ -4,9 +4,11 @@ import os
 import subprocess
 import sys
 
+import pytest
 from django.conf import settings
 
 
+@pytest.mark.release
 def test_a_trial_status_and_trial_detail_fields():
     # Models and forms read the declarations once, at start-up. The other process must not share a test database.
     environment = {name: value for name, value in os.environ.items() if not name.endswith("DATABASE_URL")}

@@ -202,6 +202,7 @@ def test_a_timeline_keeps_dates_within_the_plan(day, position):
     assert Timeline(year, year.starts_on).position(date(2030, 1, day)) == position
 
 
+@pytest.mark.release
 def test_a_larger_plan_needs_no_more_queries(cast, initial_data):
     def count(year):
         return {name: large_plans.count_queries(*page) for name, page in large_plans.list_pages(cast, year).items()}

@@ -180,6 +180,7 @@ def test_a_match_reaches_a_revision_that_has_already_started(cast, plan, link):
     assert revised.priorities.get().strategy_section == JOBS
 
 
+@pytest.mark.release
 def test_next_years_plan_takes_over_the_links_on_its_first_day(client, cast, plan, link):
     link(plan.year, is_main=True)
     progress.add_update(action=plan.action, status="red", text="No staff.", dated=timezone.localdate(), by=plan.owner)

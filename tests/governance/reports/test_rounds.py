@@ -162,6 +162,7 @@ def test_the_form_defaults_to_the_last_closed_round_and_every_format_is_coloured
     assert (cell.text, cell._tc.xpath(".//w:shd/@w:fill")) == ("Red: off track", [FILLS["red"]])
 
 
+@pytest.mark.release
 def test_later_changes_reach_the_next_report_and_never_this_one(cast, year):
     report = write(cast)
     before = build(report)
@@ -286,6 +287,7 @@ def list_verdicts(outline, title):
     return re.findall("On course|Not on course", " ".join(cells))
 
 
+@pytest.mark.release
 def test_each_report_judges_a_figure_by_its_own_plans_target(cast, year):
     main = plans.draft_plan(cast)
     indicator = Indicator.objects.get(slug="trained")

@@ -172,6 +172,7 @@ def _arguments(pattern: URLPattern, numbers: dict[str, int], terms: int) -> dict
     return {"pk": numbers[pattern.name.partition("-")[0]]} if pattern.pattern.converters else {}
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("role", ["Editor", "Administrator", "Board member", "Action owner", "Responder"])
 def test_roles_without_governance_access_are_denied(admin_url_map, role):
     client, before = accounts.signed_in(role), officers.entries()
@@ -194,6 +195,7 @@ def test_anonymous_user_is_redirected_to_login(client, admin_url_map):
         assert "/account/login/" in response.url, name
 
 
+@pytest.mark.release
 def test_the_auditor_reads_every_screen(admin_url_map):
     client = accounts.signed_in("Auditor")
     writes_only = (
@@ -225,6 +227,7 @@ def test_the_auditor_reads_every_screen(admin_url_map):
             assert b"".join(response.streaming_content)
 
 
+@pytest.mark.release
 def test_the_auditor_changes_nothing(admin_url_map):
     client, before = accounts.signed_in("Auditor"), officers.entries()
 
@@ -263,6 +266,7 @@ def test_registers_have_no_delete_view_and_decisions_no_form(admin_url_map):
     assert editable == {"routes_admin", "route_stages_admin"}
 
 
+@pytest.mark.release
 def test_clerk_cannot_change_another_board(admin_url_map):
     stranger = making.board("Schools Forum").clerk
     stranger.user.groups.add(Group.objects.get(name="Governance officer"))

@@ -107,6 +107,7 @@ def search_card(query="swimming"):
     return " ".join(map(text, page(Client(), q=query).select(".card")))
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("app", EXPORTS)
 def test_whats_on_search_my_list_and_the_api_follow(client, swimming, feed, server, run_night, settings, app):
     search.indexing.actions.rebuild()

@@ -261,6 +261,7 @@ def test_unpublished_listing_is_not_named(client: Client) -> None:
     assert "The whole Local Offer" in content
 
 
+@pytest.mark.release
 @given(st.text(max_size=60))
 def test_any_string_maps_to_a_network(address: str) -> None:
     assert throttling.network_of(address)

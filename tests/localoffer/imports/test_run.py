@@ -548,6 +548,7 @@ def test_batches_are_written_while_reading(monkeypatch: pytest.MonkeyPatch) -> N
     assert [line.split(": ")[1] for line in output] == ["minimum_age", "name"]
 
 
+@pytest.mark.release
 @pytest.mark.only_on("sqlite", reason="it reads a file and stores nothing")
 @pytest.mark.parametrize("name", ["feed.json", "feed.ndjson", "clubs.csv"])
 def test_memory_use_is_bounded(tmp_path: Path, name: str) -> None:

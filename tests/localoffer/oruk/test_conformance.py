@@ -162,6 +162,7 @@ def test_demo_data_is_marked(client):
     assert all(json.loads(line)["demonstration"] == marks[0] for line in lines)
 
 
+@pytest.mark.release
 def test_feed_round_trips_through_an_empty_site(client, demonstration, empty_site_template, django_db_blocker):
     exported, output = get_all_items(client, "/services", per_page=100), []
 

@@ -160,6 +160,7 @@ def test_the_distance_is_to_the_venue_that_has_the_access(client, sheet):
     assert "CV3" in get_cards(client, near="CV1 3ES", access="step_free")["Abbey Park"]
 
 
+@pytest.mark.release
 def test_an_editors_answer_wins_and_survives_an_import(client, editor, sheet):
     for name, before, answer in (("Abbey Park", "place", "service"), ("Museum Lego Club", "activity", "place")):
         url = reverse("service:edit", args=[Service.objects.get(name=name).pk])

@@ -177,6 +177,7 @@ def strip_query_echo(words: str, address: str) -> str:
     return re.sub(rf"{pattern}|No listing mentions ‘[^’]*’", "", words, flags=re.IGNORECASE)
 
 
+@pytest.mark.release
 def test_no_public_url_reveals_confidential_values(client: Client, harbour: Service) -> None:
     harbour.name = f"{NAME} at 17 Quokka Road, CV6 3QQ: ring 07700 900555"
     harbour.save()
@@ -233,6 +234,7 @@ def test_claim_rejection_email_is_masked(harbour: Service, django_capture_on_com
     assert not SECRETS.search(f"{sent.subject} {sent.body}")
 
 
+@pytest.mark.release
 def test_revealing_slug_is_replaced_and_redirects(client: Client, harbour: Service) -> None:
     where = harbour.places.get().location
     Location.objects.filter(pk=where.pk).update(mask_exact_address=False)

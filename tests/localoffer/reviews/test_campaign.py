@@ -110,6 +110,7 @@ def test_least_recently_confirmed_are_emailed_first_up_to_the_limit() -> None:
     assert get_recipients() == ["hello@three.example", "hello@two.example", "hello@one.example"]
 
 
+@pytest.mark.release
 def test_default_quota_spreads_emails_over_the_review_window(campaign: ReviewSettings) -> None:
     campaign.most_a_day = None
     campaign.save()
@@ -155,6 +156,7 @@ def test_email_names_the_area() -> None:
     assert "Families in Coventry" in mail.outbox[0].body
 
 
+@pytest.mark.release
 def test_two_reminders_then_the_call_list() -> None:
     create_listing("One")
 

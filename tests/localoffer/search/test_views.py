@@ -749,6 +749,7 @@ def test_crisis_panel_links_to_advice_for_each_audience(client):
         assert page(client, url).find(id=part)
 
 
+@pytest.mark.release
 def test_crisis_is_detected_at_the_end_of_a_long_query(client):
     message = "He likes the swimming club. " * 400 + "I want to die"
 

@@ -27,6 +27,7 @@ def gets_help(text, language):
     return bool(assessment.urgent or assessment.helpline)
 
 
+@pytest.mark.release
 @pytest.mark.django_db
 @pytest.mark.parametrize("path", FILES, ids=lambda path: path.name)
 def test_no_danger_loses_its_help(path):

@@ -90,6 +90,7 @@ def test_a_page_with_no_close_guide_names_those_on_its_topic(signed_in_editor, g
     assert f"guides on its topic: “{guide.title}”." in page
 
 
+@pytest.mark.release
 def test_main_buttons_add_to_the_guide_or_keep_the_page(signed_in_editor, guide, client):
     site_import = read(signed_in_editor)
     assert "No guide is close" in client.get(url_of("preview", site_import, OFFICE)).text
@@ -130,6 +131,7 @@ def test_adding_needs_some_text(signed_in_editor, guide, client):
     assert response.context["form"].has_error("parts", "required")
 
 
+@pytest.mark.release
 def test_importing_again_keeps_an_editors_change(signed_in_editor, guide, client):
     first = read(signed_in_editor)
     decide(client, first, TAXIS)

@@ -193,6 +193,7 @@ def test_the_workshop_of_a_private_draft_is_private(client, cast, draft, default
     assert visibility.grounds(f"workshop:{workshop.pk}")
 
 
+@pytest.mark.release
 def test_a_draft_is_public_from_its_workshop_and_goes_through_both_boards(client, cast, draft):
     complete(draft, cast)
     approval_rounds.adopt(cast, approval_rounds.draft(cast, "The old strategy.", slug="2019"))

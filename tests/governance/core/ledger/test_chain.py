@@ -198,6 +198,7 @@ TAMPERING = [
 ]
 
 
+@pytest.mark.release
 def test_tampering_is_reported(send_board, edition):
     decision = decide(send_board, edition)
 
@@ -229,6 +230,7 @@ UNREADABLE = [
 ]
 
 
+@pytest.mark.release
 @pytest.mark.only_on("sqlite", reason="PostgreSQL takes no such values")
 def test_unreadable_values_are_reported(send_board, edition, tmp_path):
     decide(send_board, edition)

@@ -198,6 +198,7 @@ def test_the_lead_officer_is_asked_each_july_until_the_new_release_is_in(lead, c
     assert not is_asked(date(2026, 7, 1))
 
 
+@pytest.mark.release
 def test_the_published_release_gives_the_published_figures(lead):
     content = find_published("dfe/education-health-and-care-plans_2025.zip").read_bytes()
 

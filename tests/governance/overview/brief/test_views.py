@@ -305,6 +305,7 @@ def test_a_past_meeting_offers_the_next_brief_instead(cast, board, chair):
         assert get_url(board.meeting) in chair.get(get_url(past)).text
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("role", ["chair", "member"])
 def test_more_actions_take_no_more_queries(cast, board, role, request):
     client = request.getfixturevalue(role)

@@ -591,6 +591,7 @@ def write_the_minutes(follow, cast):
     follow(Job.ADD_SIGNED_MINUTES, making.item(council, days_ago=30).meeting, council, "clerk")
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("walk", WALKS, ids=lambda walk: walk.__name__)
 def test_each_button_opens_the_page_that_does_its_job(walk, cast):
     follow = Follower(WALKS[walk])

@@ -160,6 +160,7 @@ def withheld_reports():
     return {report_files.is_withheld(paper.file) for paper in Paper.objects.exclude(file=None)}
 
 
+@pytest.mark.release
 def test_an_action_leaves_every_copy(client, data):
     before = places_showing(client, data, "quill")
     assert {"/strategies/strategy/2026/", data["plan"].year.edition.get_absolute_url(), "pack", "search"} < before
@@ -225,6 +226,7 @@ def test_a_redacted_update_is_marked_for_the_lead(data):
     assert "Redacted from public view" in text_at(lead, url)
 
 
+@pytest.mark.release
 def test_a_redacted_indicator_leaves_every_copy_with_its_chart_and_url(client, data):
     chart = PinnedFile.objects.get()
 
@@ -246,6 +248,7 @@ def test_a_snapshot_never_loads_the_live_chart(data):
     assert ".svg" not in PinnedFile.objects.get().pin.html
 
 
+@pytest.mark.release
 def test_a_private_indicator_leaves_plan_pages_and_snapshots(client, data):
     indicator = data["indicator"]
     indicator.title, indicator.is_public = "Renamed since approval", False

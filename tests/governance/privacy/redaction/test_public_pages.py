@@ -60,6 +60,7 @@ def to_come(send_board):
     return marked_text.create_upcoming_paper(send_board)
 
 
+@pytest.mark.release
 def test_withheld_text_is_at_no_public_url(client, officer, everything, to_come):
     rows = [*everything, *to_come]
     before = crawl(client)
@@ -90,6 +91,7 @@ def test_withheld_text_is_at_no_public_url(client, officer, everything, to_come)
     assert format_date(timezone.localdate()) in after[f"/decisions/{decision.pk}/"]
 
 
+@pytest.mark.release
 def test_public_pages_are_not_served_from_cache(client, everything, to_come):
     told = {}
     for url in [*public_urls(), "/strategies/no-such-document/"]:

@@ -132,6 +132,7 @@ def text_corrected(send):
     return edition
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("repeat", [noted, noted_later, corrected])
 def test_dependent_rows_are_withheld_and_erased_with_decision(client, monitoring, protection, send_board, repeat):
     decision = repeat(send_board)
@@ -149,6 +150,7 @@ def test_dependent_rows_are_withheld_and_erased_with_decision(client, monitoring
     assert integrity.verify().problems == ()
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("repeat", [condition_discharged, text_corrected])
 def test_later_decisions_do_not_reveal_withheld_edition(client, monitoring, send_board, repeat):
     edition = repeat(send_board)
@@ -173,6 +175,7 @@ def test_redaction_survives_re_recording(client, monitoring, send_board):
     assert "That it begins in June." in pages[again.get_absolute_url()]
 
 
+@pytest.mark.release
 def test_decision_made_private_shows_public_title_on_agenda(client, send_board, tmp_path):
     """This covers every earlier open version."""
     first = between_meetings(send_board, replaces=between_meetings(send_board))
@@ -248,6 +251,7 @@ def test_boilerplate_in_other_rows_is_unchanged(client, monitoring, protection, 
     assert visibility.PayloadFilter().ground_of(entry) is None
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("hidden", [withheld, erased])
 def test_edition_keeps_title_when_decision_is_hidden(
     client, monitoring, protection, send_board, wellbeing, edition, submission, hidden
@@ -283,6 +287,7 @@ def test_other_decision_keeps_title_when_decision_is_hidden(
     assert sentence in text_at(client, other.get_absolute_url())
 
 
+@pytest.mark.release
 def test_title_is_hidden_when_edition_and_decision_are_withheld(client, monitoring, send_board):
     edition, decision = approved_text(send_board, title=NAME)
     making.minutes(send_board, making.item(send_board).meeting, f"We spoke of {NAME}.")
@@ -294,6 +299,7 @@ def test_title_is_hidden_when_edition_and_decision_are_withheld(client, monitori
     assert urls_containing(crawl(client), NAME) == []
 
 
+@pytest.mark.release
 def test_title_returns_when_private_decision_is_voided(client, send_board, edition, submission):
     exempt = Privacy(access=Access.NOT_FOR_PUBLICATION, closed_reason="It is about a child.")
     safe = {"public_title": "A placement", "public_wording": "A placement was agreed."}

@@ -232,6 +232,7 @@ SEPARATE_ROWS = [
 ONE_ROW = [replaced_edition, meeting_action, agenda_item, meeting_venue, called_in]
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("make_versions", SEPARATE_ROWS + ONE_ROW)
 def test_the_last_version_covers_earlier_ones(make_versions, client, send_board, redact, erase_row):
     last = make_versions(send_board)[-1]
@@ -243,6 +244,7 @@ def test_the_last_version_covers_earlier_ones(make_versions, client, send_board,
     assert_erased()
 
 
+@pytest.mark.release
 @pytest.mark.parametrize(("make_versions", "part"), [(confirmed_decision, "wording"), (replaced_text, "html")])
 def test_the_first_version_covers_later_ones(make_versions, part, client, send_board, redact, erase_row):
     first = make_versions(send_board)[0]
@@ -285,6 +287,7 @@ def test_a_cleaned_decision_can_stay_public(client, send_board, redact, erase_ro
     assert second.reasons in page
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("part", ["", "html"])
 def test_a_cleaned_text_stays_in_force(part, client, send_board, monitoring, erase_row):
     first, second = text_in_force(send_board, CLEAN)
@@ -309,6 +312,7 @@ def test_a_hold_on_any_version_blocks_erasure(send_board, monitoring, redact, er
         erase_row(second)
 
 
+@pytest.mark.release
 def test_upgrading_reopens_an_erasure_that_missed_a_version(client, send_board, monitoring, redact, erase_row):
     second = confirmed_decision(send_board)[-1]
     redact(second)

@@ -79,6 +79,7 @@ def test_an_edition_that_was_never_submitted_has_no_route(send_board):
     assert route_steps.get_route_steps(making.draft(send_board, slug="2030")) == ()
 
 
+@pytest.mark.release
 def test_the_edition_in_force_is_the_latest_whose_day_has_come(send_board, wellbeing):
     before = adopted(send_board, wellbeing, slug="2023")
     with clock(timezone.now() + timedelta(days=30)):

@@ -79,6 +79,7 @@ def test_their_decision_is_a_task_from_the_day_of_the_meeting(case, offset, task
     assert list_tasks(case.clerk) == tasks
 
 
+@pytest.mark.release
 def test_approval_subject_to_a_change_comes_into_force(case, client):
     lead = signed_in(case.lead, "Lead officer")
     clerk = signed_in(case.clerk, "Governance officer")

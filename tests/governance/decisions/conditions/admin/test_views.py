@@ -78,6 +78,7 @@ def test_the_clerk_must_say_whether_a_condition_changes_the_text(answer, is_vali
         assert form.condition.changes_text is form.condition.suspensive is bool(answer)
 
 
+@pytest.mark.release
 def test_each_officer_gets_the_next_task_and_the_amended_text_goes_forward(
     cast, lead, clerk, edition, mailoutbox, django_capture_on_commit_callbacks
 ):

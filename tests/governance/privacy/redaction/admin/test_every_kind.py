@@ -81,6 +81,7 @@ def test_every_public_kind_can_be_redacted_held_and_erased(demonstration):
     assert integrity.verify().problems == ()
 
 
+@pytest.mark.release
 def test_a_theme_does_not_take_the_heading_that_it_links_to_with_it(demonstration):
     monitoring, protection = (
         accounts.client_for(Person.objects.get(user__email=f"{name}@example.org").user)
