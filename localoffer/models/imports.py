@@ -56,8 +56,6 @@ class Source(models.Model):
     )
     # Column mapping set by an editor: {"Heading": "field"}.
     columns = models.JSONField(default=dict, blank=True, editable=False)
-    # Whether a new row is a draft if it says No in a column that no editor has mapped. False for sources from before version 9.
-    withholds_doubtful_rows = models.BooleanField(default=True, editable=False)
     last_read_on = models.DateField(null=True, blank=True, editable=False)
 
     class Meta:

@@ -61,11 +61,11 @@ def test_existing_listing_stays_public():
     assert published() == ["Burdock Carers", "Teasel Football"]
 
 
-def test_source_from_an_earlier_release_carries_on():
-    Source.objects.create(name="test", withholds_doubtful_rows=False)
+def test_new_row_of_an_existing_source_is_a_draft():
+    run("Name\nTeasel Football\n")
 
-    assert run(TABLE) == []
-    assert published() == ["Burdock Carers", "Teasel Football"]
+    assert len(run(TABLE)) == 1
+    assert published() == ["Teasel Football"]
 
 
 @pytest.mark.parametrize(

@@ -11,7 +11,7 @@ from localoffer.imports.formats.table.mapping import find_saved_mapping
 from localoffer.imports.formats.table.services import TableRow
 from localoffer.imports.formats.table.workbook import PRIVATE_HEADING
 from localoffer.imports.types import WITHHELD_KEY
-from localoffer.models import Source, SourceRecord
+from localoffer.models import SourceRecord
 
 _WORDS = {"yes": True, "y": True, "true": True, "no": False, "n": False, "false": False}
 _FIGURES = {"1": True, "0": False}
@@ -72,10 +72,7 @@ class UnansweredColumns:
 
     @cached_property
     def _headings(self) -> list[str]:
-        headings = [heading for heading, cells in self.cells.items() if is_yes_or_no(cells)]
-        if headings and Source.objects.filter(name=self.source, withholds_doubtful_rows=False).exists():
-            return []
-        return headings
+        return [heading for heading, cells in self.cells.items() if is_yes_or_no(cells)]
 
     @cached_property
     def _imported_ids(self) -> set[str]:

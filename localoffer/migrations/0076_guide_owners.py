@@ -5,7 +5,7 @@ from django.db import migrations, models
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('localoffer', '0076_source_withholds_doubtful_rows'),
+        ('localoffer', '0075_session_price_words'),
     ]
 
     operations = [

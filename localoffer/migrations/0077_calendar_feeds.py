@@ -7,7 +7,7 @@ from django.db import migrations, models
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('localoffer', '0077_guide_owners'),
+        ('localoffer', '0076_guide_owners'),
     ]
 
     operations = [
