@@ -217,6 +217,12 @@ def closed_rounds(year: PlanYear) -> list[ReportingRound]:
     return list(ReportingRound.objects.filter(_any_version("year", [year.key]), closed_on__isnull=False))
 
 
+def find_last_closed_round(years: list[PlanYear], as_at: date) -> ReportingRound | None:
+    """Return the last round of any of the plans to have closed by the date."""
+    rounds = ReportingRound.objects.filter(_any_version("year", [year.key for year in years]), closed_on__lte=as_at)
+    return rounds.order_by("closed_on", "pk").last()
+
+
 def progress_in_round(reporting_round: ReportingRound) -> list[PriorityProgress]:
     """Return the plan as it was when the round closed, or as it is now if the round is open."""
     if reporting_round.closed_on is None:

@@ -83,8 +83,7 @@ def new_report(kind: BoardReport.Kind, as_at: date, author: Person | None = None
     report = BoardReport(kind=kind, as_at=as_at)
     last = reports().filter(kind=kind).first()
     if kind == BoardReport.Kind.HIGHLIGHT and (plans := current_plans(as_at)):
-        rounds = [each for year in plans if (each := previous_round(year, None, as_at))]
-        report.round = max(rounds, key=lambda closed: (closed.closed_on, closed.pk), default=None)
+        report.round = plan_selectors.find_last_closed_round(plans, as_at)
         report.plan = report.round.year if report.round else plans[0]
         report.title = "Progress on the action plan"
     if last:

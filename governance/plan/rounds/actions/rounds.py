@@ -10,7 +10,6 @@ from django.utils import timezone
 from governance.core.ledger import chain, corrections
 from governance.core.ledger.actors import Actor
 from governance.core.ledger.serializers import serialize_entry, subject_of
-from governance.documents import approval_status
 from governance.exceptions import raise_if_errors
 from governance.indicators import frozen
 from governance.models import (
@@ -134,12 +133,23 @@ def close_round(*, round: ReportingRound, by: Actor) -> ReportingRound:
 
 
 def validate_open(*, year: PlanYear, by: Actor) -> list[str]:
-    if errors := validate_plan_lead(year=year, by=by):
-        return errors
+    return validate_plan_lead(year=year, by=by) or validate_each_ready([year])[year]
+
+
+def validate_each_ready(years: list[PlanYear]) -> dict[PlanYear, list[str]]:
+    """Return the reasons why each plan cannot have a new round, in a fixed number of queries."""
+    public = plans.public_versions(years=years)
+    open_rounds = {
+        round.year.key: round for round in ReportingRound.objects.filter(closed_on=None).select_related("year")
+    }
+    return {year: _validate_ready(year in public, open_rounds.get(year.key)) for year in years}
+
+
+def _validate_ready(is_public: bool, current: ReportingRound | None) -> list[str]:
     # Links and emails show the actions to people who have not signed in.
-    if not approval_status.is_public(year.edition):
+    if not is_public:
         return [ErrorDetail("You can open a round once the plan is approved and public.", code="plan_not_public")]
-    if current := selectors.get_open_round(year):
+    if current:
         return [ErrorDetail(f"Close the round “{current}” before you open another.", code="round_already_open")]
     return []
 

@@ -41,14 +41,13 @@ from signpost.screens.action_view import Crumb
 @cache_lookups()
 def index(request: HttpRequest) -> HttpResponse:
     years = plans.plans_in_force()
-    public = plans.public_versions(years=years)
+    errors = rounds.validate_each_ready(years)
     rounds_by_plan = selectors.group_rounds_by_plan()
     with_waiting = selectors.find_plans_with_waiting()
     rows = []
     for year in years:
-        held = rounds_by_plan[year.key]
-        can_open = year in public and all(round.closed_on for round in held)
-        rows.append(_plan_context(request, year, with_waiting) | {"rounds": held, "can_open": can_open})
+        context = _plan_context(request, year, with_waiting)
+        rows.append(context | {"rounds": rounds_by_plan[year.key], "can_open": not errors[year]})
     return render_admin(request, "governance/admin/plan/rounds/index.html", ROUNDS_TITLE, plans=rows)
 
 
