@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 from django.utils import timezone
-from PIL import Image, ImageOps
+from PIL import Image
 from playwright.sync_api import Locator, Page, expect
 from wagtail.documents.models import Document
 
@@ -76,7 +76,7 @@ def crop(*parts: Locator) -> Image.Image:
     boxes = [part.first.bounding_box() for part in parts]
     left, top = min(box["x"] for box in boxes), min(box["y"] for box in boxes)
     right, bottom = max(box["x"] + box["width"] for box in boxes), max(box["y"] + box["height"] for box in boxes)
-    return ImageOps.expand(image.crop((left, top, right, bottom)), MARGIN, image.getpixel((right + 2, top)))
+    return image.crop((left - MARGIN, top - MARGIN // 2, right + MARGIN, bottom + MARGIN // 2))
 
 
 def heading(page: Page, name: str) -> Locator:
@@ -196,7 +196,7 @@ def test_tracker(sign_in: SignIn, save: Save) -> None:
     lead = sign_in("lead")
     menu(lead, "Governance > Strategies and plans")
     expect(lead.get_by_role("columnheader", name="Days late")).to_be_visible()
-    save("tracker.png", crop(lead.locator(".screen-header"), lead.locator(".tracker-table")))
+    save("tracker.png", crop(lead.locator("main h1"), lead.locator(".tracker-table")))
 
 
 def test_moderators(sign_in: SignIn, save: Save) -> None:
@@ -228,7 +228,7 @@ def test_clerks(sign_in: SignIn, save: Save) -> None:
 
     open_entry(clerk, "Governance > Meetings", "Health and Wellbeing Board")
     last_paper = clerk.get_by_role("listitem").filter(has_text="Funding summary")
-    save("agenda.png", crop(clerk.locator("h1"), last_paper))
+    save("agenda.png", crop(clerk.locator("h1"), clerk.locator(".meeting-next"), last_paper))
     select(clerk, "Agenda pack")
     save("agenda-pack.png", crop(*clerk.locator(".governance-box").all()))
 
