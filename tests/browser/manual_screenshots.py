@@ -76,7 +76,7 @@ def crop(*parts: Locator) -> Image.Image:
     boxes = [part.first.bounding_box() for part in parts]
     left, top = min(box["x"] for box in boxes), min(box["y"] for box in boxes)
     right, bottom = max(box["x"] + box["width"] for box in boxes), max(box["y"] + box["height"] for box in boxes)
-    return image.crop((left - MARGIN, top - MARGIN // 2, right + MARGIN, bottom + MARGIN // 2))
+    return image.crop((left - MARGIN, top - MARGIN // 4, right + MARGIN, bottom + MARGIN // 2))
 
 
 def heading(page: Page, name: str) -> Locator:
