@@ -7,6 +7,7 @@ import os
 import sys
 
 from django.core.management import execute_from_command_line
+from django.db import OperationalError
 
 from signpost.default_settings import use_queue_by_default
 from signpost.version import get_version
@@ -25,7 +26,13 @@ def main() -> None:
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cms.settings")
     if arguments and arguments[0] in QUEUE_COMMANDS:
         use_queue_by_default()
-    execute_from_command_line(["signpost", *arguments])
+    try:
+        execute_from_command_line(["signpost", *arguments])
+    except OperationalError as error:
+        if "--traceback" in arguments:
+            raise
+        sys.stderr.write(f"The database cannot be used, so the command stopped.\n{error}\n")
+        sys.exit(2)
 
 
 def _collect_garbage_less_often() -> None:

@@ -62,6 +62,16 @@ def test_a_checkout_keeps_its_files_wherever_the_command_runs(monkeypatch, tmp_p
     assert resources.site_directory() == pytestconfig.rootpath
 
 
+def test_a_database_that_cannot_be_reached_gives_a_message(tmp_path):
+    settings = {"DATA_DIR": str(tmp_path), "DATABASE_URL": f"postgres://signpost@/signpost?host={tmp_path}"}
+    command = [sys.executable, "-m", "signpost", "set_up", "--skip-checks"]
+
+    result = subprocess.run(command, env=os.environ | settings, capture_output=True, text=True)
+
+    assert result.returncode == 2
+    assert result.stderr.startswith("The database cannot be used")
+
+
 @pytest.mark.release
 def test_a_character_that_the_locale_lacks_is_escaped():
     command = [sys.executable, "-m", "signpost", "shell", "--no-imports", "-c", "print(chr(0x2019))"]
