@@ -123,7 +123,6 @@ class ReviewsView(ActionView):
             "asked": ReviewRequest.objects.awaiting_reply().filter(owner=None).count(),
             "to_call": ReviewRequest.objects.to_call().count(),
             "bounced": ReviewRequest.objects.bounced().count(),
-            "calls_url": reverse("reviews:index"),
             "owned_guides": GuideOwnership.objects.count(),
             "guide_answers": GuideCheck.objects.waiting().count(),
         }

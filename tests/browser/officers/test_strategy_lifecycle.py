@@ -53,6 +53,7 @@ def test_a_strategy_goes_from_workshop_to_delivery(live_demonstration, officer, 
     assert edition.state == EditionState.IN_FORCE
     resident.goto(edition.get_absolute_url())
     expect(resident.get_by_text(REVISED_SUMMARY)).to_be_visible()
+    click_link(resident, "Versions, approval and what you told us")
     stages = ["SEND strategy workshop", *(board for board, _ in BOARDS), "In force"]
     expect(resident.locator(".route__step--done .route__title")).to_have_text(stages)
     follow(resident.get_by_role("link", name="SEND strategy workshop"))
