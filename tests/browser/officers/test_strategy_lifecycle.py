@@ -55,8 +55,9 @@ def test_a_strategy_goes_from_workshop_to_delivery(live_demonstration, officer, 
     expect(resident.get_by_text(REVISED_SUMMARY)).to_be_visible()
     click_link(resident, "Versions, approval and what you told us")
     stages = ["SEND strategy workshop", *(board for board, _ in BOARDS), "In force"]
-    expect(resident.locator(".route__step--done .route__title")).to_have_text(stages)
-    follow(resident.get_by_role("link", name="SEND strategy workshop"))
+    route = resident.locator(".route").first  # the demo's own draft has the second
+    expect(route.locator(".route__step--done .route__title")).to_have_text(stages)
+    follow(route.get_by_role("link", name="SEND strategy workshop"))
     expect(resident.get_by_text(PRIORITY)).to_be_visible()
 
     update_progress(officer("owner", "phone"))
