@@ -14,6 +14,7 @@ from django.utils.functional import cached_property
 from django.views.generic import TemplateView
 from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.admin.panels import FieldPanel, ObjectList
+from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import HeaderButton
 
 from localoffer.models import GuideTerm, Language, ServiceAtLocation, ServiceTerm, Term, TermMerge, Vocabulary
@@ -280,7 +281,7 @@ class TermViewSet(StaffModelViewSet):
     delete_view_class = DeleteView
     usage_view_class = UsageView
     copy_view_enabled = False
-    list_display = ["name", "vocabulary", "parent", "code"]
+    list_display = ["name", "vocabulary", "parent", Column("code", sort_key="code", classname="on-wide-screens")]
     list_filter = ["vocabulary"]
     search_fields = ["name", "plain_name", "code"]
     search_backend_name = None

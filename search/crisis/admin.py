@@ -234,7 +234,7 @@ class CrisisContactViewSet(StaffModelViewSet):
     list_display = [
         "name",
         Column("phone", label="Phone", sort_key="phone", classname="phone-number"),
-        "text",
+        Column("text", label="Description", sort_key="text", classname="on-wide-screens"),
         Column("theme_labels", label="Show for"),
         Column("confirmed", label="Confirmed"),
     ]
