@@ -170,7 +170,8 @@ def test_the_worker_sends_a_queued_email_and_its_link_is_not_logged(site, visito
 
 def test_no_log_holds_a_query_a_token_or_a_file_name(site, visitor):
     paths = [
-        *list_token_paths(PRIVATE),
+        # Wagtail's own reset is replaced, so it issues no tokens.
+        *(path for path in list_token_paths(PRIVATE) if not path.startswith("/admin/password_reset/")),
         *list_file_paths(PRIVATE),
         f"/missing/?q={PRIVATE}",
         f"{SEARCH}?q={PRIVATE}",

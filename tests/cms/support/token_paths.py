@@ -7,8 +7,6 @@ from django.urls import URLResolver, get_resolver
 
 # allauth calls its tokens "key". A key with a converter is a public ID.
 SECRET = re.compile(r"<(\w+:)?token>|<signed:\w+>|<key>")
-# Wagtail's own password reset is replaced, so it issues no tokens.
-REPLACED = "admin/password_reset/"
 
 
 def iter_routes(resolver, prefix=""):
@@ -21,7 +19,7 @@ def iter_routes(resolver, prefix=""):
 
 
 def list_token_paths(token):
-    routes = [route for route in iter_routes(get_resolver()) if SECRET.search(route) and not route.startswith(REPLACED)]
+    routes = [route for route in iter_routes(get_resolver()) if SECRET.search(route)]
     assert routes
     return [
         "/" + re.sub("<.*?>", "1", SECRET.sub(token, route).replace("<sha256:sha256>", "a1" * 32)) for route in routes
