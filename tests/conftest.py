@@ -25,6 +25,7 @@ from search.areas import current
 from search.areas.place_names import read_place_names
 from search.models import CouncilArea
 from signpost.background import counts
+from signpost.caching import lookups
 from tests import accounts, databases
 from tests.properties import examples
 
@@ -87,6 +88,17 @@ def no_page_cache() -> Iterator[None]:
     """Run the view for every request, so that tests can read its context, patch it and count its queries."""
     with override_settings(PAGE_CACHE=False):
         yield
+
+
+@pytest.fixture(autouse=True)
+def no_shared_lookups_when_patched(request: pytest.FixtureRequest) -> Iterator[None]:
+    """Cached lookups notice only changed rows, so a test that patches code or settings shares none with other tests."""
+    is_patched = not {"monkeypatch", "settings"}.isdisjoint(request.fixturenames)
+    if is_patched:
+        lookups.clear_caches()
+    yield
+    if is_patched:
+        lookups.clear_caches()
 
 
 @pytest.fixture(scope="session", autouse=True)

@@ -39,6 +39,15 @@ class _Result:
             expiry.expire_in(self.changes_at - timezone.now())
 
 
+_caches: list[dict[Hashable, _Result]] = []
+
+
+def clear_caches() -> None:
+    """Discard every result in this process, after a change that no table shows."""
+    for results in _caches:
+        results.clear()
+
+
 def cache_until_changed(function: Callable[P, R]) -> Callable[P, R]:
     """Cache a function of the database, the active language and its hashable arguments.
 
@@ -52,6 +61,7 @@ def cache_until_changed(function: Callable[P, R]) -> Callable[P, R]:
       their rights are an argument
     """
     results: dict[Hashable, _Result] = {}
+    _caches.append(results)
 
     @wraps(function)
     def cached(*args: P.args, **kwargs: P.kwargs) -> R:
@@ -83,6 +93,7 @@ def cache_each_until_changed(
     stored. Nor is a key that the function leaves out.
     """
     results: dict[Hashable, _Result] = {}
+    _caches.append(results)
 
     @wraps(load)
     def cached(keys: Iterable[K], /, *args: P.args, **kwargs: P.kwargs) -> dict[K, R]:
