@@ -31,6 +31,7 @@ from tests.errors import raises_code
 from tests.governance.indicators import tables as figures
 from tests.governance.support import approval_rounds, officers, plans
 from tests.governance.support.approval_rounds import BY
+from tests.governance.support.large_plans import count_queries
 
 
 def days_ago(days):
@@ -302,6 +303,22 @@ def test_each_report_judges_a_figure_by_its_own_plans_target(cast, year):
     assert list_verdicts(briefing_note.build(on_date, today), "Staff trained") == ["On course"]
     assert "“Reform plan" in as_text(briefing_note.build(on_date, today)).partition("Targets are from")[2]
     assert f"Scorecard, with the targets of “{main.year}”" in as_text(inspection_pack.build_summary(today))
+
+
+def test_another_plan_adds_no_query_to_the_form(cast, year):
+    client = officers.signed_in(cast.lead, role="Lead officer")
+    url = reverse("governance_reports:add", args=["highlight"])
+    count_queries(client, url)  # Django loads some rows only once, such as content types
+    with_one = count_queries(client, url)
+    other = years.start_plan(
+        title="Travel plan", starts_on=year.starts_on, ends_on=year.ends_on, overseen_by=cast.board, by=cast.lead
+    )
+    priority = content.add_priority(year=other, title="Travel", by=BY)
+    content.add_action(priority=priority, title="Plan routes", due_on=other.ends_on, by=BY)
+    approval_rounds.adopt(cast, other.edition)
+
+    assert count_queries(client, url) == with_one
+    assert "Travel plan" in client.get(url).text
 
 
 def test_a_report_opens_with_what_needs_attention_and_does_not_repeat_it(cast, year):
