@@ -89,6 +89,7 @@ def test_query_count_is_bounded_with_every_filter(client, django_assert_max_num_
     codes = [(facet, term.code) for facet in FACETS for term in registry.vocabulary(facet)]
     negated = [(facet, f"not-{code}") for facet, code in codes]
     unwanted = [("words", f"not-{number}") for number in range(MAX_CHOICES)]
+    client.get(url)  # caches the menus and settings, which earlier tests may not have done
 
     with django_assert_max_num_queries(queries):
         response = client.get(f"{url}?{urlencode([*codes, *negated, *unwanted])}")
