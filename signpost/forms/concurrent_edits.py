@@ -57,6 +57,8 @@ class ConcurrentEditsMixin(forms.BaseForm):
     record: Any = None
     # More that the screen shows and that saving vouches for, by label. Each is a record, or any value or list.
     also_shown: Mapping[str, Any] = {}
+    # The screen's heading for a set of rows, by prefix, if it is not their model's name.
+    row_headings: Mapping[str, str] = {}
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -138,7 +140,8 @@ class ConcurrentEditsMixin(forms.BaseForm):
                 yield bound.name, str(bound.label)
         for formset in _list_formsets(self):
             if _have_rows_changed(formset, seen):
-                yield formset.prefix, str(formset.model._meta.verbose_name_plural)
+                model_name = str(formset.model._meta.verbose_name_plural)
+                yield formset.prefix, self.row_headings.get(formset.prefix, model_name)
         for label, digest in self._digest_shown().items():
             if seen.get(f"{_SHOWN}{label}", digest) != digest:
                 yield f"{_SHOWN}{label}", label

@@ -55,6 +55,7 @@ def test_concurrently_deleted_schedule_is_not_restored(editor: Client, club: Ser
 
     refused = editor.post(edit_url(club), form | {"alert": "Bring a towel."})
 
+    assert "because “Sessions and opening times” changed" in refused.text
     assert read_form(refused)["schedules-TOTAL_FORMS"] == ["1"]
     assert editor.post(edit_url(club), read_form(refused)).status_code == 302
     assert [f"{time.opens_at:%H:%M}" for time in club.schedules.all()] == ["11:00"]
