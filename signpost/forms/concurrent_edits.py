@@ -57,7 +57,7 @@ class ConcurrentEditsMixin(forms.BaseForm):
     record: Any = None
     # More that the screen shows and that saving vouches for, by label. Each is a record, or any value or list.
     also_shown: Mapping[str, Any] = {}
-    # The screen's heading for a set of rows, by prefix, if it is not their model's name.
+    # The screen's heading for a set of rows, by prefix. `StaffModelViewSet` takes them from its panels.
     row_headings: Mapping[str, str] = {}
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:

@@ -31,15 +31,11 @@ CONTACTS = [
     FieldPanel("is_personal"),
     FieldRowPanel([FieldPanel("agreed_on"), FieldPanel("agreed_with")]),
 ]
-_HEADINGS = {
-    "schedules": "Sessions and opening times",
-    "places": "Venues",
-    "phones": "Phone numbers",
-    "service_areas": "Areas served",
-}
-_SESSION_ROWS = SessionsPanel("schedules", panels=[SessionPanel()], heading=_HEADINGS["schedules"], label="session")
+_SESSION_ROWS = SessionsPanel(
+    "schedules", panels=[SessionPanel()], heading="Sessions and opening times", label="session"
+)
 _CONTACT_ROWS = InlinePanel("contacts", panels=CONTACTS, heading="Contacts", label="contact")
-_AREA_ROWS = InlinePanel("service_areas", heading=_HEADINGS["service_areas"], label="area", panels=[FieldPanel("name")])
+_AREA_ROWS = InlinePanel("service_areas", heading="Areas served", label="area", panels=[FieldPanel("name")])
 _LANGUAGE_ROWS = InlinePanel(
     "languages", heading="Languages", label="language", panels=[FieldRowPanel([FieldPanel("name"), FieldPanel("code")])]
 )
@@ -73,7 +69,6 @@ class ListingForm(TermsForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.row_headings = _HEADINGS
         if "kind" in self.fields:
             self._offer_types()
         if "wait_time" in self.fields:
@@ -254,7 +249,7 @@ _VENUES = [
 ]
 
 _PRICE_ROWS = InlinePanel("cost_options", panels=PRICES, heading="Prices", label="price")
-_PHONE_ROWS = InlinePanel("phones", panels=PHONES, heading=_HEADINGS["phones"], label="phone number")
+_PHONE_ROWS = InlinePanel("phones", panels=PHONES, heading="Phone numbers", label="phone number")
 PARTS = [_SESSION_ROWS, OwnPricesPanel(), _PRICE_ROWS, _CONTACT_ROWS, _PHONE_ROWS]
 
 _ESSENTIALS = [
@@ -262,7 +257,7 @@ _ESSENTIALS = [
     FieldPanel("organization"),
     _SESSION_ROWS,
     WhatsOnPanel(),
-    InlinePanel("places", panels=_VENUES, heading=_HEADINGS["places"], label="venue"),
+    InlinePanel("places", panels=_VENUES, heading="Venues", label="venue"),
     AccessLinksPanel(),
     *section_panels("ages"),
     OwnPricesPanel(),

@@ -5,7 +5,7 @@ from django.test import Client
 from django.urls import reverse
 
 from localoffer.imports.actions.run import import_services
-from localoffer.models import Schedule, Service, Term
+from localoffer.models import Organization, Schedule, Service, Term
 from tests.cms.admin.support import sign_in
 from tests.localoffer.support.editors import form_of, read_form
 from tests.localoffer.support.feeds import a_service
@@ -59,6 +59,15 @@ def test_concurrently_deleted_schedule_is_not_restored(editor: Client, club: Ser
     assert read_form(refused)["schedules-TOTAL_FORMS"] == ["1"]
     assert editor.post(edit_url(club), read_form(refused)).status_code == 302
     assert [f"{time.opens_at:%H:%M}" for time in club.schedules.all()] == ["11:00"]
+
+
+def test_another_form_names_changed_rows_by_their_heading_too(editor: Client) -> None:
+    charity = Organization.objects.create(name="Music for All")
+    url = reverse("organization:edit", args=[charity.pk])
+    form = form_of(editor, url)
+    charity.identifiers.model.objects.create(organization=charity, identifier_type="Charity", identifier="1")
+
+    assert "because “Registration numbers” changed" in editor.post(url, form).text
 
 
 def test_a_row_that_a_colleague_added_is_shown_beside_the_readers(editor: Client, club: Service) -> None:
